@@ -3,7 +3,8 @@ import { loadFonts, mountPage } from '../ui/mount-page.js';
 import { enableRedaction } from '../ui/redaction/redact.js';
 import { installKeyboardShortcuts } from '../workbench/actions/keyboard.js';
 import { getPageActions } from '../workbench/actions/page-actions.js';
-import { RecordedPage, type RecordingLoader } from '../workbench/recordings/RecordedPage.js';
+import { RecordedPage } from '../workbench/recordings/RecordedPage.js';
+import type { RecordingLoader } from '../workbench/recordings/recording-loader.js';
 import { loadRunScreens } from './load-run-screens.js';
 
 /** Renders the recording viewer into an element. */

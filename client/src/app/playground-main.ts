@@ -137,8 +137,8 @@ async function showRecorded(): Promise<void> {
  * does not need it.
  */
 async function recordedRuns() {
-  const { LocalRecordingLoader } = await import('../workbench/recordings/recording-loader.js');
-  return new LocalRecordingLoader();
+  const { RecordingLoader } = await import('../workbench/recordings/recording-loader.js');
+  return new RecordingLoader();
 }
 
 /** Creates an alert to display above the page. */

@@ -53,7 +53,7 @@ export type LinkLine = { readonly ends: LinkEnds; readonly from: Point; readonly
 /** An interval of cluster time, in ms. */
 export type Interval = { readonly fromMs: number; readonly untilMs: number };
 
-/** A shape that depends on the cluster's clock. It is painted on a canvas, so that the rest is not drawn again. */
+/** A shape that depends on the cluster's clock. It is animated outside the SVG, so that the rest is not drawn again. */
 export type MovingShape = { readonly type: 'moving'; readonly key: string; readonly during: Interval } & (
   | { readonly kind: 'timer'; readonly centre: Point; readonly radius: number }
   | {

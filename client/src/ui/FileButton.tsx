@@ -1,21 +1,26 @@
 import { useRef } from 'preact/hooks';
-import { Button } from './Button.js';
+import { Button, type ButtonKind } from './Button.js';
+
+type Props = {
+  readonly label: string;
+  readonly kind?: ButtonKind;
+  /** The file extensions that the picker offers. */
+  readonly accept?: string;
+  readonly onFile: (file: File) => Promise<unknown>;
+};
 
 /** A button that lets the user choose a file. */
-export function FileButton({
-  label,
-  onFile,
-}: {
-  readonly label: string;
-  readonly onFile: (file: File) => Promise<void>;
-}) {
+export function FileButton({ label, kind, accept, onFile }: Props) {
   const picker = useRef<HTMLInputElement>(null);
   return (
     <>
-      <Button onClick={() => picker.current?.click()}>{label}</Button>
+      <Button kind={kind} onClick={() => picker.current?.click()}>
+        {label}
+      </Button>
       <input
         ref={picker}
         type="file"
+        accept={accept}
         aria-label={label}
         hidden
         onChange={async ({ currentTarget }) => {

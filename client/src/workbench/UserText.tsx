@@ -5,25 +5,16 @@ import { canManageRoom, getRoomInfo, requireRoom } from './stores/room.js';
 import { submitText } from './text.js';
 import './user-text.css';
 
-type Props = {
-  readonly text: string;
-  /** A shortened form of the text that fits the available space. */
-  readonly short?: string;
-  /** True if the same text appears earlier on the page, so that keyboard navigation skips this copy. */
-  readonly isRepeat?: boolean;
-};
-
 /**
  * Displays text that a user wrote. A host or co-host can click it to redact it on every screen, and click
  * again to restore it.
  */
-export function UserText({ text, short = text, isRepeat = false }: Props) {
+export function UserText({ text }: { readonly text: string }) {
   const { room, connection, commands, navigation } = useStores();
   const redacted = redact(text);
   const isHidden = redacted !== text;
-  const shown = isHidden ? redacted : short;
   // The playground's only user wrote all the text, so there is nothing to moderate.
-  if (!canManageRoom(room) || navigation.isProjector || connection === null) return <>{shown}</>;
+  if (!canManageRoom(room) || navigation.isProjector || connection === null) return <>{redacted}</>;
   const { hide, show } = submitText.value;
   const press = async (): Promise<void> => {
     if (!isHidden) return requireRoom(room).api.hideWord(text);
@@ -35,12 +26,12 @@ export function UserText({ text, short = text, isRepeat = false }: Props) {
       type="button"
       class="user-text clip"
       title={`${redacted} · ${isHidden ? show : hide}`}
-      tabIndex={isRepeat ? -1 : 0}
+      tabIndex={0}
       onClick={() => commands.act(press)}
       // Keyboard focus can scroll a clipped item into view, so scroll back when the focus leaves.
       onBlur={({ currentTarget }) => currentTarget.closest('ol, ul')?.scrollTo(0, 0)}
     >
-      {shown}
+      {redacted}
     </button>
   );
 }

@@ -7,8 +7,7 @@ import { commonText } from '../ui/text/common.text.js';
 import type { Action } from './actions/action.js';
 import { viewsText } from './frame/text.js';
 import type { Cause } from './headline/causes.js';
-import type { Stores } from './stores/index.js';
-import { useStores } from './stores/index.js';
+import { type Stores, useStores } from './stores/index.js';
 
 /** What an activity that controls the run itself shows in place of the run's controls. */
 export type ActivityParts = {

@@ -1,17 +1,19 @@
 import type { ClusterStatus } from '../api/types.js';
-import type { Member, MembershipRole } from '../cluster/state/membership/member.js';
-import { getNodeAppearance, isNodeIsolated } from '../cluster/state/membership/member.js';
+import {
+  getNodeAppearance,
+  isNodeIsolated,
+  type Member,
+  type MembershipRole,
+} from '../cluster/state/membership/member.js';
 import { findLatestLedEpoch } from '../cluster/state/narration/current-state.js';
 import { listAnnouncements } from './announcements.js';
 import { wasSilent } from './run-protocol.js';
 import { findAgreementViolation } from './safety/displayed-safety.js';
-import type { Stores } from './stores/index.js';
-import { useStores } from './stores/index.js';
+import { type Stores, useStores } from './stores/index.js';
 
 /** Returns the cluster's nodes with their current display state. */
 export function useClusterMembers(): readonly Member[] {
-  const stores = useStores();
-  return getClusterMembers(stores);
+  return getClusterMembers(useStores());
 }
 
 /**

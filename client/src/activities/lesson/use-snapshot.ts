@@ -66,7 +66,7 @@ function takeSnapshots(
     drawn = null;
     viewStore.requestRedraw();
   });
-  const stopDrawing = viewStore.onFrame(({ view }) => {
+  const stopDrawing = viewStore.onFrame((view) => {
     const { run, speed } = cluster.status.peek();
     const isSlowMotion = speed > setUpSpeed && speed < 1;
     const isSettingUp = run !== view.run || view.nodes.size === 0 || (mayKeep && !isSlowMotion);

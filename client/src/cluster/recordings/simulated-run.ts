@@ -75,7 +75,8 @@ export function runSimulationFromSeed(params: URLSearchParams): SeededSimulation
       protocol: task.protocol,
       options: protocolOptions,
       voters,
-      names: namesOf(world.nodes.map(({ id }) => id)),
+      // A simulator transcript also uses ids as names.
+      names: Object.fromEntries(world.nodes.map(({ id }) => [id, id])),
       byzantineNodes: Object.keys(report.byzantineNodes),
       hiddenWords: [],
       failure:
@@ -94,9 +95,4 @@ export function runSimulationFromSeed(params: URLSearchParams): SeededSimulation
 
 function describeViolation({ node, reason }: Violation): string {
   return reason.startsWith(node) ? reason : `${node}: ${reason}`;
-}
-
-/** Uses each node's id as its display name, as simulator transcripts do. */
-function namesOf(nodes: readonly NodeId[]): RecordedRun['names'] {
-  return Object.fromEntries(nodes.map((node) => [node, node]));
 }

@@ -36,10 +36,7 @@ export type ActiveRun = { readonly cluster: InteractiveCluster; readonly observe
  */
 export class Simulation {
   readonly identities: readonly SimulatedIdentity[];
-  /**
-   * Number of request results and watch notifications so far. An increase means that a pending promise may
-   * have settled.
-   */
+  /** Number of request results so far. An increase means that a pending promise may have settled. */
   resultCount = 0;
   /** The speed of the next run. */
   speed = 1;

@@ -19,7 +19,8 @@ export function parseCommand(line: string): CommandParseResult {
   const [, verb = '', path = '', rest = ''] = /^\s*(\S*)\s*(\S*)\s*(.*?)\s*$/s.exec(line) ?? [];
   const op = verb.toLowerCase();
   if (op === '') return problem('empty');
-  if (!['put', 'get', 'delete', 'cas', 'list'].includes(op)) return problem('unknown');
+  if (op !== 'put' && op !== 'get' && op !== 'delete' && op !== 'cas' && op !== 'list')
+    return problem('unknown');
   if (!path.startsWith('/')) return problem('path');
   switch (op) {
     case 'put':
@@ -37,17 +38,7 @@ export function parseCommand(line: string): CommandParseResult {
     case 'delete':
     case 'list':
       return rest === '' ? { ok: true, command: { op, path } } : problem('extra');
-    default:
-      return problem('unknown');
   }
-}
-
-/**
- * Returns whether parsing the value as JSON would lose digits. Input that is not JSON stays a string and
- * loses nothing.
- */
-function isInexact(typed: string): boolean {
-  return typeof parseValueText(typed) !== 'string' && !preservesNumberPrecision(typed);
 }
 
 /** Splits a text at whitespace, keeping quoted strings and bracketed values intact. */
@@ -59,12 +50,13 @@ const texts = /"(?:[^"\\]|\\.)*"/g;
 const numbers = /-?\d+(?:\.\d+)?(?:e[+-]?\d+)?/gi;
 
 /**
- * Returns whether every number in a JSON text survives parsing exactly. Digits beyond about the sixteenth are
- * silently lost.
+ * Returns whether parsing the value as JSON would lose digits, as happens beyond about the sixteenth. Input that is not
+ * JSON stays a string and loses nothing.
  */
-function preservesNumberPrecision(json: string): boolean {
-  const literals = json.replaceAll(texts, '').match(numbers) ?? [];
-  return literals.every((literal) => digitsOf(literal) === digitsOf(String(Number(literal))));
+function isInexact(typed: string): boolean {
+  if (typeof parseValueText(typed) === 'string') return false;
+  const literals = typed.replaceAll(texts, '').match(numbers) ?? [];
+  return literals.some((literal) => digitsOf(literal) !== digitsOf(String(Number(literal))));
 }
 
 /** Normalises a number literal to its significant digits and an exponent. */

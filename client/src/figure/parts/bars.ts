@@ -15,12 +15,7 @@ import {
 } from '../shapes.js';
 
 /** An interval on the axis. */
-export type Span = {
-  readonly from: number;
-  readonly to: number;
-  readonly tone: Tone;
-  readonly isHollow?: boolean;
-};
+export type Span = { readonly from: number; readonly to: number; readonly tone: Tone };
 
 export type BarRow = {
   readonly label: string;
@@ -61,9 +56,7 @@ export function bars({ range: [min, max], rows, marks = [] }: Bars): Panel {
         drawLine({ x: getX(min), y }, { x: getX(max), y }, 'guide'),
         ...spans
           .filter((span) => getExtent(span).width > 0)
-          .map((span) =>
-            drawBox({ ...getExtent(span), ...bar }, span.isHollow ? 'dashed' : 'solid', span.tone, 2),
-          ),
+          .map((span) => drawBox({ ...getExtent(span), ...bar }, 'solid', span.tone, 2)),
         ...ticks
           .filter((tick) => tick >= min && tick <= max)
           .map((tick) =>

@@ -36,7 +36,7 @@ export type LogCell = {
   readonly isConflicting?: boolean;
   /** Draws a frame around the position that the step is about. */
   readonly isMarked?: boolean;
-  /** The entry that was here before, shown struck out. */
+  /** The entry that was here before, drawn with a strikethrough. */
   readonly overwritten?: string | undefined;
 };
 

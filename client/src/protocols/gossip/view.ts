@@ -13,11 +13,10 @@ const gossipFigure: ProtocolFigure = {
     treeKinds.includes(message.info.kind)
       ? { label: message.info.kind }
       : broadcastFigure.describeMessage(message, run),
-  listNeighbours: ({
-    observation: {
-      detail: { eager },
-    },
-  }) => (typeof eager === 'string' ? eager.split(' ') : []),
+  listNeighbours: ({ observation }) => {
+    const { eager } = observation.detail;
+    return typeof eager === 'string' ? eager.split(' ') : [];
+  },
 };
 
 export const gossipView: ProtocolView = {

@@ -3,8 +3,11 @@ import { assignRoles } from '@quorate/protocols/paxos';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import * as v from 'valibot';
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
-import type { EventTime, TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
-import { withTimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
+import {
+  type EventTime,
+  type TimelineEvent,
+  withTimelineEvent,
+} from '../../cluster/state/timeline/timeline-events.js';
 import type { TraceRules } from '../../cluster/state/trace-rules.js';
 import { ballotFamilyText } from '../common/ballots.text.js';
 import { labelsText } from '../common/text.js';

@@ -82,10 +82,8 @@ function MessageMenu({ message, anchor, close }: MenuProps & { readonly message:
   );
 }
 
-type LinkMenuProps = { readonly ends: LinkEnds; readonly anchor: DOMRect; readonly close: () => void };
-
 /** Shows how two nodes are connected, and what this tab may do to their link. */
-function LinkMenu({ ends, anchor, close }: LinkMenuProps) {
+function LinkMenu({ ends, anchor, close }: MenuProps & { readonly ends: LinkEnds }) {
   const { cluster, roster, commands } = useStores();
   const [a, b] = [roster.nameOf(ends[0]), roster.nameOf(ends[1])];
   const canAct = isRunActive(cluster) && commands.controlsDisabledReason() === null;
@@ -109,7 +107,7 @@ function LinkMenu({ ends, anchor, close }: LinkMenuProps) {
 }
 
 /** The real connection's path and measured round trip, which injected faults do not affect. */
-function LinkPath({ ends: [a, b] }: Pick<LinkMenuProps, 'ends'>) {
+function LinkPath({ ends: [a, b] }: { readonly ends: LinkEnds }) {
   const { room, roster } = useStores();
   const { paths, roundTrip } = actionText.value.link;
   const [ms, setMs] = useState<number | null>(null);

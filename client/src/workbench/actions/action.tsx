@@ -1,10 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import type { QuorateApi } from '../../api/types.js';
 import { type ClusterControl, getRunId, requireControl } from '../../cluster/cluster.js';
-import type { ButtonKind } from '../../ui/Button.js';
-import { Button } from '../../ui/Button.js';
-import type { Stores } from '../stores/index.js';
-import { useStores } from '../stores/index.js';
+import { Button, type ButtonKind } from '../../ui/Button.js';
+import { type Stores, useStores } from '../stores/index.js';
 import { requireRoom } from '../stores/room.js';
 
 /**

@@ -1,6 +1,5 @@
 import type { Stores } from '../stores/index.js';
-import type { Action } from './action.js';
-import { findActionForKey, performAction } from './action.js';
+import { type Action, findActionForKey, performAction } from './action.js';
 
 /** Selector for elements that consume letter keys, either as text or to find an option. */
 const fields = 'input:not([type="checkbox"], [type="radio"], [type="range"]), textarea, select';

@@ -7,8 +7,7 @@ import { requireConnection } from '../stores/connection.js';
 import type { Stores } from '../stores/index.js';
 import { getAssignment, getHostName } from '../stores/room.js';
 import { groupText } from '../stores/text.js';
-import type { Action } from './action.js';
-import { controlRun } from './action.js';
+import { type Action, controlRun } from './action.js';
 
 /* The actions that are part of the first download. The others come with the features. */
 

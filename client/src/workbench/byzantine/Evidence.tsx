@@ -83,10 +83,11 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
   const text = evidenceText.value;
   const sender = roster.nameOf(piece.sender);
   const { kind, a, b } = parseEquivocationPosition(piece.slot);
+  const isProposal = kind === 'pre-prepare' || kind === 'prepare';
   return (
     <>
       <p class="evidence-summary" role="status">
-        {kind === 'pre-prepare' || kind === 'prepare'
+        {isProposal
           ? text.conflicting(sender, kind.toUpperCase(), a, b)
           : text.equivocates(sender, text.place(kind, a, b))}
       </p>
@@ -115,7 +116,7 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
         </thead>
         <tbody>
           {buildEvidenceRows(piece).map((row) => (
-            <Row key={row.name} row={row} isProposal={kind === 'pre-prepare' || kind === 'prepare'} />
+            <Row key={row.name} row={row} isProposal={isProposal} />
           ))}
           {piece.kind === 'signed' && (
             <tr>

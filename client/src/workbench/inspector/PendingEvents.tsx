@@ -6,7 +6,7 @@ import { commonText } from '../../ui/text/common.text.js';
 import { formatNumber } from '../../ui/text/sentence.js';
 import { ActionButton, performAction } from '../actions/action.js';
 import { getRunProtocolText } from '../run-protocol.js';
-import { useStores, useViewStore } from '../stores/index.js';
+import { useStores } from '../stores/index.js';
 import { fireTimer, getMessageName, inspectMessage, stepMessage } from './node-actions.js';
 import { inspectorText } from './text.js';
 import './inspector.css';
@@ -24,41 +24,28 @@ const messagesShown = 3;
  */
 const messagesShownPaused = 40;
 
-/** A titled section with a node's timers and queued messages. */
-export function PendingEventsSection(props: { readonly node: string; readonly name: string }) {
-  const viewStore = useViewStore();
+/** Lists a node's timers and its queued messages in order of delivery, at a fixed height. */
+export function PendingEventsSection({ node, name }: { readonly node: string; readonly name: string }) {
+  const { cluster, viewStore } = useStores();
   const text = inspectorText.value;
-  const inbox = getInboxMessages(viewStore.panels.value, props.node);
+  const view = viewStore.panels.value;
+  const inbox = getInboxMessages(view, node);
+  const { paused } = cluster.status.value;
+  const isEmpty = inbox.length === 0 && Object.keys(view.nodes.get(node)?.timers ?? {}).length === 0;
   return (
     <div class="part pending-events">
       <div class="pending-header">
-        <h3>{text.waiting(props.name)}</h3>
+        <h3>{text.waiting(name)}</h3>
         {inbox.length > messagesShown && <p class="hint">{text.count(inbox.length)}</p>}
       </div>
-      <PendingEventsList node={props.node} />
+      <ul class={`pending-list ${paused ? 'paused' : ''}`}>
+        <Timers node={node} />
+        {inbox.slice(0, paused ? messagesShownPaused : messagesShown).map((flight) => (
+          <QueuedMessage key={flight.id} flight={flight} />
+        ))}
+        {isEmpty && <li class="hint">{text.nothingPending}</li>}
+      </ul>
     </div>
-  );
-}
-
-/**
- * Lists a node's timers and its queued messages in order of delivery, at a fixed height. A click
- * on a message opens it.
- */
-function PendingEventsList(props: { readonly node: string }) {
-  const { cluster, viewStore } = useStores();
-  const view = viewStore.panels.value;
-  const inbox = getInboxMessages(view, props.node);
-  const { paused } = cluster.status.value;
-  const shown = inbox.slice(0, paused ? messagesShownPaused : messagesShown);
-  const isEmpty = inbox.length === 0 && Object.keys(view.nodes.get(props.node)?.timers ?? {}).length === 0;
-  return (
-    <ul class={`pending-list ${paused ? 'paused' : ''}`}>
-      <Timers node={props.node} />
-      {shown.map((flight) => (
-        <QueuedMessage key={flight.id} flight={flight} />
-      ))}
-      {isEmpty && <li class="hint">{inspectorText.value.nothingPending}</li>}
-    </ul>
   );
 }
 
@@ -73,12 +60,6 @@ function QueuedMessage({ flight }: { readonly flight: TrackedMessage }) {
       ? getRunProtocolText(stores.cluster).wording.epochLabel(ballot)
       : describePayload(info);
   const about = [sender, payload].filter((part) => part !== '').join(' · ');
-  const content = (
-    <>
-      <span class="kind clip">{kind}</span>
-      <span class="about clip">{about}</span>
-    </>
-  );
   const inspect = inspectMessage(flight);
   return (
     <li class="pending-row">
@@ -88,7 +69,8 @@ function QueuedMessage({ flight }: { readonly flight: TrackedMessage }) {
         title={inspect.label(stores)}
         onClick={() => performAction(inspect, stores)}
       >
-        {content}
+        <span class="kind clip">{kind}</span>
+        <span class="about clip">{about}</span>
       </button>
       <ActionButton action={stepMessage('deliver', flight)} />
     </li>

@@ -1,7 +1,6 @@
 import { getOwn } from '@quorate/protocols/core';
 import { isNodeUp } from '../../api/availability.js';
-import type { Member } from '../../cluster/state/membership/member.js';
-import { isNodeIsolated, isNodeShownAsRunning } from '../../cluster/state/membership/member.js';
+import { isNodeIsolated, isNodeShownAsRunning, type Member } from '../../cluster/state/membership/member.js';
 import type { ClusterActor } from '../../figure/parts/cluster.js';
 import type { Detail } from '../../figure/parts/details.js';
 import type { LinkEnds } from '../../figure/shapes.js';
@@ -111,14 +110,9 @@ function hasDiverged({ node }: Member, { members, isAgreementViolated }: Picture
 function describeFault(member: Member, source: PictureSource): Detail | undefined {
   const [{ id, clockRate }, { members, faults }] = [member, source];
   const text = pictureText.value;
+  const nodes = members.map((each) => each.id);
   const labels = [
-    ...(isNodeIsolated(
-      id,
-      members.map((each) => each.id),
-      faults,
-    )
-      ? [text.faults.cut]
-      : []),
+    ...(isNodeIsolated(id, nodes, faults) ? [text.faults.cut] : []),
     ...(hasDiverged(member, source) ? [text.diverged] : []),
     ...(clockRate === 1 ? [] : [clockRate < 1 ? text.slowClock : text.fastClock]),
     ...faults.flatMap(({ fault }) =>

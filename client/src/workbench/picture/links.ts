@@ -1,7 +1,6 @@
 import { affectsLink } from '@quorate/runtime/faults';
 import { listLinkFaults } from '../../cluster/state/faults/node-faults.js';
-import type { Member } from '../../cluster/state/membership/member.js';
-import { getLinkState } from '../../cluster/state/membership/member.js';
+import { getLinkState, type Member } from '../../cluster/state/membership/member.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
 import type { Link } from '../../figure/parts/link.js';
 import type { LinkEnds } from '../../figure/shapes.js';

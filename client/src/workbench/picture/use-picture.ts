@@ -89,12 +89,7 @@ export function getPicture(stores: Stores, starting?: readonly Member[]) {
       const { links, oneWay } = listLinks(source, ids);
       return {
         arrows,
-        panel: clusterPanel({
-          actors,
-          places,
-          arrows: [...oneWay, ...arrows],
-          links,
-        }),
+        panel: clusterPanel({ actors, places, arrows: [...oneWay, ...arrows], links }),
         validForMs: isLive ? (untilMs - source.clusterMs) / state.clock.speed : Number.POSITIVE_INFINITY,
       };
     },

@@ -1,4 +1,3 @@
-import type { ComponentChildren } from 'preact';
 import { type Cluster, getProtocolKind, getRunId, isRunActive } from '../../cluster/cluster.js';
 import { PauseIcon } from '../../ui/icons.js';
 import { formatSpeed } from '../frame/SpeedSlider.js';
@@ -17,7 +16,7 @@ import { getRunProtocolText } from '../run-protocol.js';
  * Indicates that the run is paused or that an earlier time is displayed. On a projector it also shows the
  * simulation speed.
  */
-export function PlaybackIndicator({ hint }: { readonly hint?: ComponentChildren }) {
+export function PlaybackIndicator() {
   const { cluster, room, viewStore, navigation } = useStores();
   const { paused, speed, stoppedAt } = cluster.status.value;
   if (!isRunActive(cluster)) return null;
@@ -25,7 +24,6 @@ export function PlaybackIndicator({ hint }: { readonly hint?: ComponentChildren 
     return (
       <p class="playback-indicator paused" role="status">
         ◀ {narrationText.value.past}
-        {hint}
       </p>
     );
   const replayed = getRoomInfo(room)?.projectorReplay ?? null;
@@ -42,7 +40,6 @@ export function PlaybackIndicator({ hint }: { readonly hint?: ComponentChildren 
         {stoppedAt === null
           ? runControlsText.value.paused
           : stepText.value.stopped(describePauseCondition(cluster, stoppedAt))}
-        {hint}
       </p>
     );
   return navigation.isProjector ? <p class="playback-indicator">{formatSpeed(speed)}</p> : null;

@@ -1,9 +1,9 @@
-import type { ReadonlySignal } from '@preact/signals';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect } from 'preact/hooks';
 import type { RecordedFailure } from '../../cluster/recordings/recorded-run.js';
 import { describeInvariant } from '../../protocols/common/invariant-text.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { Button } from '../../ui/Button.js';
+import { FileButton } from '../../ui/FileButton.js';
 import { Menu } from '../../ui/Menu.js';
 import { onFileDropped } from '../../ui/platform/file-drop.js';
 import { defaultTabCount, formatRoute } from '../../ui/platform/routes.js';
@@ -15,33 +15,20 @@ import { PreferenceButtons } from '../frame/PreferenceButtons.js';
 import { topBarText } from '../frame/text.js';
 import { PanelsButton } from '../panels/Panels.js';
 import { getRunProtocol, getRunProtocolText } from '../run-protocol.js';
-import { type Stores, StoresProvider, useStores } from '../stores/index.js';
+import { StoresProvider, useStores } from '../stores/index.js';
 import { runControlsText } from '../text.js';
 import { SaveRunButtons } from './feature.js';
 import { replayFailure, showFailure } from './finished-run.js';
+import type { RecordingLoader } from './recording-loader.js';
 import { recordingsText } from './text.js';
 import '../../ui/styles/chip.css';
 import './recorded.css';
 import '../frame/bar.css';
 
-/** Loads a finished run for display, either from a saved trace or by simulating a seed again. */
-export interface RecordingLoader {
-  readonly stores: ReadonlySignal<Stores>;
-  /** True while a seed is being simulated to reproduce its run. */
-  readonly isPlaying: ReadonlySignal<boolean>;
-  /** Why the requested run could not be opened or differs from what was requested, or null. */
-  readonly error: ReadonlySignal<string | null>;
-  /**
-   * Opens a recording. Resolves to false on failure, in which case the current run stays
-   * displayed.
-   */
-  open(file: File): Promise<boolean>;
-}
-
-type Props = { readonly runs: RecordingLoader };
+const fileTypes = '.jsonl,.txt';
 
 /** The page for viewing a finished run: a description of its failure, if any, above the cluster view. */
-export function RecordedPage({ runs }: Props) {
+export function RecordedPage({ runs }: { readonly runs: RecordingLoader }) {
   const stores = runs.stores.value;
   const text = recordingsText.value;
   const recorded = stores.viewStore.past.finished.value?.source ?? null;
@@ -49,7 +36,8 @@ export function RecordedPage({ runs }: Props) {
   useEffect(() => {
     document.documentElement.dataset['screen'] = recorded === null ? 'home' : 'cluster';
   }, [recorded]);
-  useEffect(() => onFileDropped((file) => runs.open(file)), [runs]);
+  const open = (file: File) => runs.open(file);
+  useEffect(() => onFileDropped(open), [runs]);
   return (
     <StoresProvider stores={stores}>
       <header class="bar">
@@ -65,7 +53,7 @@ export function RecordedPage({ runs }: Props) {
           </span>
         )}
         <span class="space" />
-        {recorded !== null && <OpenFileButton runs={runs} text={text.another} />}
+        {recorded !== null && <FileButton label={text.another} accept={fileTypes} onFile={open} />}
         <a class="button" href={formatRoute('playground', { tabs: defaultTabCount })}>
           {text.toPlayground}
         </a>
@@ -94,7 +82,7 @@ export function RecordedPage({ runs }: Props) {
           <h1>{text.title}</h1>
           <p class="intro">{text.about}</p>
           <div class="buttons">
-            <OpenFileButton runs={runs} text={text.choose} isMain />
+            <FileButton label={text.choose} kind="main" accept={fileTypes} onFile={open} />
           </div>
           <p class="muted">{text.drop}</p>
         </main>
@@ -135,34 +123,5 @@ function FailureBanner({ failure }: { readonly failure: RecordedFailure }) {
         </div>
       )}
     </section>
-  );
-}
-
-/** A button that opens the browser's file picker. */
-function OpenFileButton({
-  runs,
-  text,
-  isMain = false,
-}: Props & { readonly text: string; readonly isMain?: boolean }) {
-  const input = useRef<HTMLInputElement>(null);
-  return (
-    <>
-      <Button kind={isMain ? 'main' : 'plain'} onClick={() => input.current?.click()}>
-        {text}
-      </Button>
-      <input
-        ref={input}
-        type="file"
-        hidden
-        accept=".jsonl,.txt"
-        onChange={({ currentTarget }) => {
-          const [file] = currentTarget.files ?? [];
-          if (file !== undefined) void runs.open(file);
-          // Reset the input, so that choosing the same file again after editing it fires another change
-          // event.
-          currentTarget.value = '';
-        }}
-      />
-    </>
   );
 }

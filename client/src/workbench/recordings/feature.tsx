@@ -46,7 +46,6 @@ export function SaveRunButtons() {
 const saveRecording: Action = {
   label: () => recordingsText.value.saveRun,
   title: () => recordingsText.value.saveRunTitle,
-  isAvailable: ({ cluster }) => isRunActive(cluster),
   perform: (stores) => {
     const run = buildRecording(stores);
     saveLines(`quorate-${run.protocol}.jsonl`, serialiseRecording(run));
@@ -54,12 +53,7 @@ const saveRecording: Action = {
 };
 
 /** Builds a recording of the displayed run from its events and the metadata needed to view it elsewhere. */
-function buildRecording({
-  cluster,
-  room,
-  viewStore,
-  roster,
-}: Stores<'cluster' | 'room' | 'viewStore' | 'roster'>): RecordedRun {
+function buildRecording({ cluster, room, viewStore, roster }: Stores): RecordedRun {
   const { run, protocol, options, voters } = cluster.status.peek();
   const { tabs } = roster;
   const finished = viewStore.past.finished.peek();

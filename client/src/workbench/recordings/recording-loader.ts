@@ -12,7 +12,6 @@ import { formatRoute } from '../../ui/platform/routes.js';
 import { reducers } from '../reducers.js';
 import { createStores, type Stores } from '../stores/index.js';
 import { buildFinishedRun, showFailure } from './finished-run.js';
-import type { RecordingLoader } from './RecordedPage.js';
 import { recordingsText } from './text.js';
 
 const renderDelayMs = 50;
@@ -22,9 +21,11 @@ const renderDelayMs = 50;
 const maxStoredFileLength = 7_000_000;
 
 /** Loads runs for display from a simulator seed or a recording file. */
-export class LocalRecordingLoader implements RecordingLoader {
+export class RecordingLoader {
   readonly stores: Signal<Stores> = signal(createRecordingStores(null));
+  /** True while a run is being loaded or simulated. */
   readonly isPlaying = signal(false);
+  /** Why the requested run could not be opened or differs from what was requested, or null. */
   readonly error: Signal<string | null> = signal(null);
 
   /** Opens the run that the URL refers to: a seed, or the most recently opened file. */
@@ -32,9 +33,10 @@ export class LocalRecordingLoader implements RecordingLoader {
     addEventListener('popstate', () => location.reload());
     const source = storedFile(history.state);
     if (source !== null) await this.#play(() => this.#read(source));
-    else if (params.has('seed')) await this.#play(async () => this.#playSeed(params));
+    else if (params.has('seed')) await this.#play(() => this.#playSeed(params));
   }
 
+  /** Opens a recording, and resolves to whether that succeeded. */
   async open(file: File): Promise<boolean> {
     let source = '';
     const isOpen = await this.#play(async () => {
@@ -60,7 +62,7 @@ export class LocalRecordingLoader implements RecordingLoader {
     return recorded;
   }
 
-  async #read(source: string): Promise<RecordedRun> {
+  #read(source: string): RecordedRun {
     if (/^\s*<!doctype html/i.test(source)) throw new UnreadableRecordingError({ is: 'web-page' });
     const { recorded, skippedLines } = parseRecording(source);
     const text = recordingsText.peek();

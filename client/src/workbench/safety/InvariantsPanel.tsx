@@ -4,7 +4,6 @@ import type { SafetyReport } from '../../api/types.js';
 import { type Cluster, getProtocolKind } from '../../cluster/cluster.js';
 import { eventToLocalTime, localToClusterTime } from '../../cluster/state/view-state/clock.js';
 import { describeInvariant } from '../../protocols/common/invariant-text.js';
-import { describeProblem } from '../../protocols/custom/problem.js';
 import { customText } from '../../protocols/custom/text.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
@@ -12,6 +11,7 @@ import { markUpNodeName } from '../../ui/text/sentence.js';
 import { Slot } from '../feature.js';
 import { getRunProtocol, getRunProtocolText } from '../run-protocol.js';
 import { type Stores, useCluster, useStores } from '../stores/index.js';
+import { describeFirstConflict } from './describe-violation.js';
 import { getDisplayedSafetyReport } from './displayed-safety.js';
 import { safetyText } from './text.js';
 import './invariants.css';
@@ -32,7 +32,12 @@ export function InvariantsPanel() {
   const others = safety.invariants.filter((invariant) => !inPaper.includes(invariant));
   return (
     <section class="panel safety" aria-label={text.title}>
-      <Head safety={safety} />
+      <header>
+        <h2>{text.title}</h2>
+        <p role="status">
+          <Summary safety={safety} />
+        </p>
+      </header>
       {safety.disabledRules.length > 0 && (
         <p class="unsafe-run">{text.unsafe(safety.disabledRules.map((rule) => text.rules[rule]))}</p>
       )}
@@ -97,17 +102,6 @@ function BroadcastAgreement() {
         {text.description} {showsRemark && text.notGuaranteed(getRunProtocolText(cluster).name)}
       </p>
     </li>
-  );
-}
-
-function Head(props: { readonly safety: SafetyReport }) {
-  return (
-    <header>
-      <h2>{safetyText.value.title}</h2>
-      <p role="status">
-        <Summary {...props} />
-      </p>
-    </header>
   );
 }
 
@@ -215,7 +209,7 @@ function Reasons({ invariant }: { readonly invariant: InvariantVerdict }) {
   const text = safetyText.value;
   const [found] = invariant.violations;
   if (found === undefined) return null;
-  const description = reasonOf(invariant, found, stores);
+  const description = describeFirstConflict(invariant, stores);
   return (
     <div class="reason">
       <p>
@@ -233,74 +227,6 @@ function Reasons({ invariant }: { readonly invariant: InvariantVerdict }) {
       </div>
     </div>
   );
-}
-
-/**
- * Describes the first set of conflicting trace events that violates an invariant. Returns an empty string if
- * there is none.
- */
-export function describeFirstConflict(
-  invariant: InvariantVerdict,
-  stores: Stores<'cluster' | 'roster'>,
-): string {
-  const [found] = invariant.violations;
-  return found === undefined ? '' : reasonOf(invariant, found, stores);
-}
-
-/** Describes one violation of an invariant, with the node names and numbers involved. */
-function reasonOf(
-  { kind }: InvariantVerdict,
-  { subject, sides, problem = {} }: TraceViolation,
-  { cluster, roster }: Stores<'cluster' | 'roster'>,
-): string {
-  const { reasons } = safetyText.value;
-  const name = (id: string): string => markUpNodeName(roster.nameOf(id));
-  if (kind === 'output-safety' || kind === 'node-rules')
-    return describeProblem(
-      problem,
-      cluster.status.value.voters.map((id) => roster.nameOf(id)),
-    ).why;
-  const [one, other] = sides;
-  if (one === undefined || other === undefined) return '';
-  const last = subject.split(' ').at(-1) ?? '';
-  const [index = '', term = ''] = subject.split(' ');
-  const speakers = sides.map(({ nodes }) => nodes.map(name));
-  const [first = [], second = []] = speakers;
-  const me = name(one.event.node);
-  const { epoch } = getRunProtocolText(cluster).wording;
-  switch (kind) {
-    case 'leads':
-      return reasons.leads(name(one.value), name(other.value), `${epoch} ${last}`);
-    case 'votes':
-      return reasons.votes(me, name(one.value), name(other.value), `${epoch} ${last}`);
-    case 'fresh-reads':
-      return reasons.stale(me, name(subject), one.value, name(other.event.node), other.value);
-    case 'one-value':
-      return subject === '' ? reasons.chosen(first, second) : reasons.accepted(last, first, second);
-    case 'applied':
-      if (subject.startsWith('sequence ')) return reasons.committed(last, first, second);
-      return reasons.applied(last, first, second);
-    case 'prepared':
-      return reasons.prepared(subject.split(' ')[0] ?? '', last, first, second);
-    case 'append-only':
-      return reasons.removed(me, index, term);
-    case 'log-matching':
-      return reasons.mismatch(me, name(other.event.node), index, term);
-    case 'leader-complete':
-      return reasons.incomplete(me, name(other.event.node), index, term);
-    case 'executed-once':
-      return reasons.executedTwice(name(last), one.value, other.value);
-    case 'in-order':
-      return reasons.inOrder(me, other.value, one.value);
-    case 'epoch-monotonic':
-      return reasons.epoch(me, `${epoch} ${one.value}`, other.value);
-    case 'delivered-once':
-      return reasons.twice(me, last);
-    case 'same-content':
-      return reasons.content(first, second);
-    case 'fifo':
-      return reasons.fifo(me, other.value, one.value);
-  }
 }
 
 /** Shows the messages and events that led up to a reported event. */

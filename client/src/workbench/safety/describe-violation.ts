@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals';
+import type { InvariantVerdict } from '@quorate/checkers/traces';
 import { getOwn } from '@quorate/protocols/core';
 import { type Cluster, getProtocolKind, toleratesByzantine } from '../../cluster/cluster.js';
 import { listLastIndexes } from '../../figure/parts/cluster-logs.js';
@@ -8,14 +9,13 @@ import type { ExplainedSentence } from '../../protocols/protocol-view.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { joinSentences, markUpNodeName } from '../../ui/text/sentence.js';
 import { getPicture } from '../picture/use-picture.js';
-import { getNarratedRun, getRunProtocol } from '../run-protocol.js';
+import { getNarratedRun, getRunProtocol, getRunProtocolText } from '../run-protocol.js';
 import type { Stores } from '../stores/index.js';
 import {
   findAgreementViolation,
   getDisplayedSafetyReport,
   isViolationAnnounced,
 } from './displayed-safety.js';
-import { describeFirstConflict } from './InvariantsPanel.js';
 import { safetyText } from './text.js';
 
 /** The violations that the user has dismissed, as the key that `identifyViolations` returned. */
@@ -112,4 +112,61 @@ function findConflict(stores: Stores, byzantine: readonly string[]): { index: nu
       return { index: one.index, text: violation.conflict(...describe(one), ...describe(other)) };
   }
   return null;
+}
+
+/** Describes the first violation of an invariant, with the nodes and numbers involved. It is empty if there is none. */
+export function describeFirstConflict(
+  { kind, violations: [found] }: InvariantVerdict,
+  { cluster, roster }: Stores<'cluster' | 'roster'>,
+): string {
+  if (found === undefined) return '';
+  const { subject, sides, problem = {} } = found;
+  const { reasons } = safetyText.value;
+  const name = (id: string): string => markUpNodeName(roster.nameOf(id));
+  if (kind === 'output-safety' || kind === 'node-rules')
+    return describeProblem(
+      problem,
+      cluster.status.value.voters.map((id) => roster.nameOf(id)),
+    ).why;
+  const [one, other] = sides;
+  if (one === undefined || other === undefined) return '';
+  const last = subject.split(' ').at(-1) ?? '';
+  const [index = '', term = ''] = subject.split(' ');
+  const speakers = sides.map(({ nodes }) => nodes.map(name));
+  const [first = [], second = []] = speakers;
+  const me = name(one.event.node);
+  const { epoch } = getRunProtocolText(cluster).wording;
+  switch (kind) {
+    case 'leads':
+      return reasons.leads(name(one.value), name(other.value), `${epoch} ${last}`);
+    case 'votes':
+      return reasons.votes(me, name(one.value), name(other.value), `${epoch} ${last}`);
+    case 'fresh-reads':
+      return reasons.stale(me, name(subject), one.value, name(other.event.node), other.value);
+    case 'one-value':
+      return subject === '' ? reasons.chosen(first, second) : reasons.accepted(last, first, second);
+    case 'applied':
+      if (subject.startsWith('sequence ')) return reasons.committed(last, first, second);
+      return reasons.applied(last, first, second);
+    case 'prepared':
+      return reasons.prepared(subject.split(' ')[0] ?? '', last, first, second);
+    case 'append-only':
+      return reasons.removed(me, index, term);
+    case 'log-matching':
+      return reasons.mismatch(me, name(other.event.node), index, term);
+    case 'leader-complete':
+      return reasons.incomplete(me, name(other.event.node), index, term);
+    case 'executed-once':
+      return reasons.executedTwice(name(last), one.value, other.value);
+    case 'in-order':
+      return reasons.inOrder(me, other.value, one.value);
+    case 'epoch-monotonic':
+      return reasons.epoch(me, `${epoch} ${one.value}`, other.value);
+    case 'delivered-once':
+      return reasons.twice(me, last);
+    case 'same-content':
+      return reasons.content(first, second);
+    case 'fifo':
+      return reasons.fifo(me, other.value, one.value);
+  }
 }

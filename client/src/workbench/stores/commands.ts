@@ -227,7 +227,7 @@ export class CommandStore {
   }
 
   /**
-   * Repeats the requests of a run that was replaced because somebody joined or left. The acting member replaces a run
+   * Repeats the requests of a run that was replaced because a member joined or left. The acting member replaces a run
    * based on summaries, which can be late and omit requests that no server has received.
    */
   #repeatRequests(): void {

@@ -74,11 +74,7 @@ export class NavigationStore {
   }
 }
 
-function screenHash(): string {
-  return screenInHash.exec(location.hash)?.[0] ?? '';
-}
-
 function viewOfHash(): ViewName | null {
-  const hash = screenHash().slice(1);
+  const hash = screenInHash.exec(location.hash)?.[0].slice(1);
   return hash === 'lobby' || hash === 'cluster' ? hash : null;
 }

@@ -1,6 +1,5 @@
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import type { Cluster } from '../../cluster/cluster.js';
-import { onRunChange } from '../../cluster/cluster.js';
+import { type Cluster, onRunChange } from '../../cluster/cluster.js';
 import type { InspectorSubject, Subject } from '../../figure/shapes.js';
 import type { RoomSignals } from '../../room/index.js';
 import { isSpectator } from './room.js';

@@ -131,25 +131,20 @@ export class TimeTravel {
 
   #show(clusterMs: number | null): void {
     if (clusterMs === null && this.#shown.peek() === null) return;
-    const then = clusterMs === null ? null : this.#at(clusterMs);
-    if (clusterMs === null || then === null) this.#shown.value = null;
-    else {
-      const { view, localMs } = then;
-      const faults =
-        this.#faults.findLast((since) => since.localMs <= localMs)?.on ?? reportedCutFaults(view);
-      this.#shown.value = { view, faults, localMs, clusterMs };
-    }
+    this.#shown.value = clusterMs === null ? null : this.#at(clusterMs);
     this.#changed();
   }
 
   /** Returns the state of the displayed run at a cluster time, or null if nothing has been recorded. */
-  #at(clusterMs: number): Pick<HistoricalView, 'view' | 'localMs'> | null {
+  #at(clusterMs: number): HistoricalView | null {
     const finished = this.finished.peek();
     const clock = finished?.view.clock ?? this.#clock;
     const recording = finished?.recording ?? this.#recording?.recording;
     if (recording === undefined || clock === null) return null;
     const localMs = clusterToLocalTime(clock, clusterMs);
-    return { view: recording.viewAt(clock, localMs), localMs };
+    const view = recording.viewAt(clock, localMs);
+    const faults = this.#faults.findLast((since) => since.localMs <= localMs)?.on ?? reportedCutFaults(view);
+    return { view, faults, localMs, clusterMs };
   }
 }
 

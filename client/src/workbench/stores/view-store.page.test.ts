@@ -5,10 +5,10 @@ import { createLargeEvent, fakeTabInfo } from '../../../testing/api-fixtures.js'
 import type { NodeInfo } from '../../api/types.js';
 import { wallNowMs } from '../../browser/wall-clock.js';
 import type { Cluster } from '../../cluster/cluster.js';
+import type { ViewState } from '../../cluster/state/view-state/state.js';
 import { ErrorGuard } from '../../ui/platform/error-guard.js';
 import { reducers } from '../reducers.js';
-import type { TraceReducers } from './view-store.js';
-import { type RenderFrame, ViewStore } from './view-store.js';
+import { type TraceReducers, ViewStore } from './view-store.js';
 
 const envelope = {
   node: 'n1',
@@ -93,8 +93,8 @@ test('reports only the first error of a drawing callback that throws in every fr
   store.onFrame(() => {
     throw failure;
   });
-  const painted: RenderFrame[] = [];
-  store.onFrame((frame) => painted.push(frame));
+  const painted: ViewState[] = [];
+  store.onFrame((view) => painted.push(view));
   for (let i = 0; i < 3; i += 1) await draw();
   expect(painted).toHaveLength(3);
   expect(reported).toEqual([failure]);
@@ -113,14 +113,14 @@ test('reports a drawing callback’s error again if the callback has succeeded s
 
 test('drops a batch of trace events that makes the reducer throw, and still shows later batches', async () => {
   const { store, reported, draw, emit } = makeStore();
-  const painted: RenderFrame[] = [];
-  store.onFrame((frame) => painted.push(frame));
+  const painted: ViewState[] = [];
+  store.onFrame((view) => painted.push(view));
   emit(broken);
   await draw();
   emit(good);
   await draw();
   expect(reported).toHaveLength(1);
-  expect(painted.at(-1)?.view.nodes.get('n1')).toMatchObject({ nodeState: 'running' });
+  expect(painted.at(-1)?.nodes.get('n1')).toMatchObject({ nodeState: 'running' });
 });
 
 test('queues events until the reducers have loaded and then shows them', async () => {
@@ -187,15 +187,15 @@ test('delays the next frame after a slow one at real-time speed, but not in slow
 
 test('draws a single frame for several redraw requests, and stops drawing while the run is paused', async () => {
   const { store, draw, emit } = makeStore();
-  const painted: RenderFrame[] = [];
-  store.onFrame((frame) => painted.push(frame));
+  const painted: number[] = [];
+  store.onFrame(() => painted.push(wallNowMs()));
   for (let i = 0; i < 8; i += 1) {
     emit({ ...good, seq: i + 1 });
     store.requestRedraw();
     emit({ ...good, seq: i + 1, node: 'n2' });
     await draw();
   }
-  expect(new Set(painted.map(({ nowMs }) => nowMs)).size).toBe(painted.length);
+  expect(new Set(painted).size).toBe(painted.length);
   expect(painted).toHaveLength(8);
   emit({ ...good, seq: 9, type: 'speed', speed: 1, paused: true } as TraceEvent);
   // Let the last markers fade.

@@ -18,13 +18,6 @@ import { FrameRateLimiter } from '../../ui/frame-rate-limiter.js';
 import { ErrorGuard } from '../../ui/platform/error-guard.js';
 import { TimeTravel } from './time-travel.js';
 
-/** The input for drawing one animation frame: the view state and the displayed time. */
-export type RenderFrame = {
-  readonly view: ViewState;
-  readonly nowMs: number;
-  readonly clusterMs: number;
-};
-
 /** Minimum interval between updates of the DOM panels, in ms. */
 const panelUpdateIntervalMs = 100;
 /**
@@ -79,7 +72,7 @@ export class ViewStore {
   readonly #cluster: Cluster;
   readonly #seenRunning = new Set<string>();
   readonly #reducers: ReadonlySignal<TraceReducers | null>;
-  readonly #painters = new Set<(frame: RenderFrame) => void>();
+  readonly #painters = new Set<(view: ViewState) => void>();
   #views: RunViews = new Map();
   /** The state of the displayed run, or of the last run after it has stopped. */
   #view = emptyViewState(null);
@@ -119,12 +112,7 @@ export class ViewStore {
    * Creates a store for the cluster's trace events. They are queued until the lazily loaded `reducers` are
    * available.
    */
-  constructor(
-    cluster: Cluster,
-
-    reducers: ReadonlySignal<TraceReducers | null>,
-    guard = new ErrorGuard(),
-  ) {
+  constructor(cluster: Cluster, reducers: ReadonlySignal<TraceReducers | null>, guard = new ErrorGuard()) {
     this.#cluster = cluster;
     this.#reducers = reducers;
     this.#guard = guard;
@@ -158,11 +146,6 @@ export class ViewStore {
       // Redraw when the displayed run changes, because the new run may emit no events.
       if (isLoaded && shown.value !== this.#shown) this.#scheduleFrame();
     });
-    // A node that goes down emits no event, and neither may the others.
-    const down = computed(() => cluster.nodes.value.flatMap((tab) => (hasCrashed(tab) ? tab.id : [])).join());
-    effect(() => {
-      if (down.value !== [...this.#view.down].join()) this.#scheduleFrame();
-    });
   }
 
   /** Whether the displayed run has ended and was loaded as a whole, so that it has no live view. */
@@ -171,10 +154,10 @@ export class ViewStore {
   }
 
   /**
-   * Registers a drawing callback for animation frames. Frames are skipped when drawing takes too much time.
-   * Returns an unsubscribe function.
+   * Registers a callback that draws the displayed state in each animation frame. Frames are skipped when drawing
+   * takes too much time. Returns an unsubscribe function.
    */
-  onFrame(painter: (frame: RenderFrame) => void): () => void {
+  onFrame(painter: (view: ViewState) => void): () => void {
     this.#painters.add(painter);
     this.#scheduleFrame();
     // A new picture, such as a lesson's next step, does not wait for the limit on the frame rate.
@@ -290,11 +273,8 @@ export class ViewStore {
       });
     }
     const past = this.past.shown.peek();
-    const frame =
-      past === null
-        ? { view: this.#view, nowMs, clusterMs: localToClusterTime(this.#view.clock, nowMs) }
-        : { view: past.view, nowMs: past.localMs, clusterMs: past.clusterMs };
-    for (const painter of this.#painters) this.#guard.run(painter, () => painter(frame));
+    const view = past?.view ?? this.#view;
+    for (const painter of this.#painters) this.#guard.run(painter, () => painter(view));
     const isIdle = (past !== null || this.#view.clock.paused) && realMs - this.#lastActivityMs > idleAfterMs;
     if ((this.#painters.size > 0 && !isIdle) || this.#isStale()) this.#scheduleFrame();
     // One more frame after the last event discards the messages whose end was never reported.

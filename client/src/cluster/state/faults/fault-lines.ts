@@ -22,16 +22,12 @@ export type ClockFaultListItem = { readonly ids: readonly string[]; readonly fau
 export function groupFaultsForDisplay(
   faults: readonly ActiveFault[],
 ): readonly (LinkFaultListItem | ClockFaultListItem)[] {
-  const clocks: ClockFaultListItem[] = [];
-  let lines: readonly LinkFaultListItem[] = [];
-  for (const { id, fault, affectedCount } of faults) {
-    if (fault.kind === 'clock') clocks.push({ ids: [id], fault });
-    else
-      lines = [
-        ...lines,
-        { ids: [id], fault, from: [fault.from], to: [fault.to], isBidirectional: false, affectedCount },
-      ];
-  }
+  const clocks = faults.flatMap(({ id, fault }) => (fault.kind === 'clock' ? { ids: [id], fault } : []));
+  let lines: readonly LinkFaultListItem[] = faults.flatMap(({ id, fault, affectedCount }) =>
+    fault.kind === 'clock'
+      ? []
+      : { ids: [id], fault, from: [fault.from], to: [fault.to], isBidirectional: false, affectedCount },
+  );
   lines = mergeLines(lines, (a, b) =>
     !a.isBidirectional && !b.isBidirectional && isEqual(a.from, b.to) && isEqual(a.to, b.from)
       ? { ...a, isBidirectional: true }

@@ -4,8 +4,7 @@ import { protocolViews } from '../../../protocols/registry.js';
 import type { CutLinks } from '../timeline/timeline-events.js';
 import { classifyPartition } from './cuts.js';
 import { applyTraceEvent } from './narration.js';
-import type { Narration } from './narration-state.js';
-import { emptyNarration } from './narration-state.js';
+import { emptyNarration, type Narration } from './narration-state.js';
 
 const voters = ['a', 'b', 'c', 'd', 'e'];
 

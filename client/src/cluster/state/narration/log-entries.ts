@@ -1,7 +1,6 @@
 import { evictOldest, type Index, type NodeId, type Observation } from '@quorate/protocols/core';
 import type { TraceEvent } from '@quorate/runtime/trace';
-import type { EventTime, TimelineEvent } from '../timeline/timeline-events.js';
-import { withTimelineEvent } from '../timeline/timeline-events.js';
+import { type EventTime, type TimelineEvent, withTimelineEvent } from '../timeline/timeline-events.js';
 import type { TraceRules } from '../trace-rules.js';
 import {
   type CommandLogEntry,

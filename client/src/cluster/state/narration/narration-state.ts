@@ -4,12 +4,6 @@ import type { CutLinks, TimelineEvent } from '../timeline/timeline-events.js';
 import type { CommandLogEntry } from './command-entry.js';
 import type { AcceptedProposals } from './proposals.js';
 
-/** The cut links that each node last reported, with the incarnation that made the report. */
-export type CutLinksByReportingNode = ReadonlyMap<
-  NodeId,
-  { readonly incarnation: number; readonly links: CutLinks }
->;
-
 /** The state of one node, limited to what is needed to describe the run on screen. */
 export type NodeStateForNarration = {
   readonly incarnation: number;
@@ -53,7 +47,8 @@ export type StoredTraceNote = Pick<
  */
 export type Narration = {
   readonly members: ReadonlyMap<NodeId, NodeStateForNarration>;
-  readonly cuts: CutLinksByReportingNode;
+  /** The cut links that each node last reported, with the incarnation that made the report. */
+  readonly cuts: ReadonlyMap<NodeId, { readonly incarnation: number; readonly links: CutLinks }>;
   /** The links that are currently cut. */
   readonly cut: CutLinks;
   /** Entries that no node has reported as committed, keyed by index and epoch, oldest first. */

@@ -88,14 +88,12 @@ function applyCrash(
   const next = markNodeCrashed(narration, node, when);
   const member = next.members.get(node);
   if (member === undefined) return next;
-  return {
-    ...next,
-    members: new Map(next.members).set(node, {
-      ...member,
-      hasReportedCrash: true,
-      hasLeft: why === leftRoomCrashReason,
-    }),
-  };
+  return withMember(
+    next,
+    node,
+    { ...member, hasReportedCrash: true, hasLeft: why === leftRoomCrashReason },
+    when,
+  );
 }
 
 /** Marks a node as down without recording a crash, because the run has ended or the node was removed. */

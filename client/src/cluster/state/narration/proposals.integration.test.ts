@@ -8,8 +8,7 @@ import { expect, test } from 'vitest';
 import { computePbftPrepareProgress } from '../../../protocols/pbft/narration.js';
 import { protocolViews } from '../../../protocols/registry.js';
 import { applyTraceEvent } from './narration.js';
-import type { Narration } from './narration-state.js';
-import { emptyNarration } from './narration-state.js';
+import { emptyNarration, type Narration } from './narration-state.js';
 import { addProposal, hasEquivocated } from './proposals.js';
 
 type Event = Extract<TraceEvent, { readonly type: 'proposed' }>;

@@ -32,7 +32,7 @@ export function addProposal(
   { sequence, epoch, digest, entries }: Extract<TraceEvent, { readonly type: 'proposed' }>,
   seenMs: number,
 ): AcceptedProposals {
-  const key = keyOf(epoch, sequence, digest);
+  const key = `${epoch}/${sequence}/${digest}`;
   const commands = entries.map(([author, command, request]) => ({
     author,
     text: summarizeCommand(command),
@@ -49,10 +49,6 @@ export function addProposal(
   const next = new Map(proposals).set(key, { ...known, acceptedBy: new Set([...known.acceptedBy, node]) });
   if (next.size > maxProposals) evictOldest(next);
   return next;
-}
-
-function keyOf(epoch: Epoch, sequence: number, digest: string): string {
-  return `${epoch}/${sequence}/${digest}`;
 }
 
 function evictOldest(proposals: Map<string, AcceptedProposal>): void {

@@ -32,15 +32,9 @@ export function createDisplayClock(): DisplayClock {
 }
 
 /** Converts a time on this tab's clock to cluster time. Times before the first event are extrapolated. */
-export function localToClusterTime(clock: DisplayClock, localMs: number): number {
-  const { segments } = clock;
-  for (let i = segments.length - 1; i >= 0; i--) {
-    const segment = segments[i];
-    if (segment !== undefined && (segment.localMs <= localMs || i === 0)) {
-      return segment.clusterMs + (localMs - segment.localMs) * segment.rate;
-    }
-  }
-  return 0;
+export function localToClusterTime({ segments }: DisplayClock, localMs: number): number {
+  const segment = segments.findLast((each) => each.localMs <= localMs) ?? segments[0];
+  return segment === undefined ? 0 : segment.clusterMs + (localMs - segment.localMs) * segment.rate;
 }
 
 /**
@@ -48,16 +42,12 @@ export function localToClusterTime(clock: DisplayClock, localMs: number): number
  * first event are extrapolated.
  */
 export function clusterToLocalTime({ segments }: DisplayClock, clusterMs: number): number {
-  const at = Math.max(
-    0,
-    segments.findLastIndex((segment) => segment.clusterMs < clusterMs),
-  );
-  const segment = segments[at];
+  const segment = segments.findLast((each) => each.clusterMs < clusterMs) ?? segments[0];
   if (segment === undefined) return 0;
   return segment.localMs + (segment.rate === 0 ? 0 : (clusterMs - segment.clusterMs) / segment.rate);
 }
 
-/** Converts the wall-clock time of an event from `node` to this tab's clock. */
+/** Converts an event's `wallMs`, which is on the clock of `node`, to this tab's clock. */
 export function eventToLocalTime(clock: DisplayClock, node: NodeId, wallMs: number): number {
   return wallMs + (clock.offsets.get(node) ?? 0);
 }

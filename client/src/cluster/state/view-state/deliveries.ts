@@ -100,16 +100,9 @@ export function recordBroadcastCopy(
 }
 
 /**
- * Returns the relative message redundancy (Leitão et al.): the surplus copies per receiving node. Returns
- * null if the broadcast reached no other node or some copies may be uncounted. `missed` is the number of
- * trace events that this tab is missing now.
+ * Returns whether a broadcast has reached another node, and all of its copies have been counted. `missed` is the number
+ * of trace events that this tab is missing now.
  */
-export function relativeMessageRedundancy(
-  stats: SpreadStats,
-  reached: number,
-  missed: number,
-): number | null {
-  const { copies, isUnsure, missedBefore } = stats;
-  const isWhole = missed <= missedBefore && !isUnsure && copies >= reached - 1;
-  return reached < 2 || !isWhole ? null : copies / (reached - 1) - 1;
+export function hasCountedAllCopies(stats: SpreadStats, reached: number, missed: number): boolean {
+  return reached > 1 && stats.copies >= reached - 1 && missed <= stats.missedBefore && !stats.isUnsure;
 }

@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/protocols/core';
+import { evictOldest, type NodeId } from '@quorate/protocols/core';
 
 /** The digest of each node's batch at each sequence number. */
 export type NodeDigests = ReadonlyMap<NodeId, ReadonlyMap<number, string>>;
@@ -15,12 +15,8 @@ export function addNodeDigests(
   const known = all.get(node);
   const changed = reported.filter(([position, digest]) => known?.get(position) !== digest);
   if (changed.length === 0) return all;
-  const next = new Map(known);
-  for (const [position, digest] of changed) next.set(position, digest);
-  for (const position of next.keys()) {
-    if (next.size <= maxDigestsPerNode) break;
-    next.delete(position);
-  }
+  const next = new Map([...(known ?? []), ...changed]);
+  evictOldest(next, maxDigestsPerNode);
   return new Map(all).set(node, next);
 }
 

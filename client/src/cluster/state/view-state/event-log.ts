@@ -112,16 +112,16 @@ export function addEventLogItem(rules: EventLogRules, before: ViewState, incomin
   );
   if (last?.code === 'crashed' && followsCrashedLeader(incoming, last)) return state;
   const at = findMergeTarget(state, incoming, rules.mergeRules?.[incoming.code]);
-  const like = at < 0 ? undefined : eventLog[at];
+  const like = eventLog[at];
   if (like === undefined) {
     const key = Math.max(0, ...eventLog.map((item) => item.key)) + 1;
-    const next = [...eventLog];
-    next.splice(insertionIndex(eventLog, incoming), 0, { ...incoming, key, lastMs: incoming.atMs, count: 1 });
+    const item = { ...incoming, key, lastMs: incoming.atMs, count: 1 };
+    const next = eventLog.toSpliced(insertionIndex(eventLog, incoming), 0, item);
     return { ...state, eventLog: next.slice(-maxEventLogItems) };
   }
   const lastMs = Math.max(like.lastMs, incoming.atMs);
   const joined = { ...like, data: mergeData(like, incoming), lastMs, count: like.count + 1 };
-  return { ...state, eventLog: [...eventLog.slice(0, at), joined, ...eventLog.slice(at + 1)] };
+  return { ...state, eventLog: eventLog.with(at, joined) };
 }
 
 /** Returns whether an item says that a node follows a leader that had already crashed by then. */
@@ -188,16 +188,8 @@ function findMergeTarget(
 
 /** Returns how long after an item's last occurrence a repeat is still merged into it, in cluster ms. */
 function mergeWindowOf(rule: MergeRule | undefined, speed: number): number {
-  switch (rule?.kind) {
-    case 'reports':
-      return multiNodeMergeWindowMs;
-    case 'responses':
-    case 'retries':
-      return Number.POSITIVE_INFINITY;
-    case 'followers':
-    case undefined:
-      return mergeWindowMs * speed;
-  }
+  if (rule === undefined || rule.kind === 'followers') return mergeWindowMs * speed;
+  return rule.kind === 'reports' ? multiNodeMergeWindowMs : Number.POSITIVE_INFINITY;
 }
 
 function isSame(item: EventLogItem, incoming: EventLogInput, rule: MergeRule | undefined): boolean {

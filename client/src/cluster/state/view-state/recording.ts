@@ -210,13 +210,9 @@ export class TraceRecording {
   ): { readonly localMs: number; readonly incarnation: number; readonly type: TraceEvent['type'] } | null {
     for (let i = end - 1; i >= 0; i--) {
       const { what, localMs = 0 } = this.#items[i] ?? {};
-      if (
-        what !== undefined &&
-        'event' in what &&
-        what.event.node === node &&
-        what.event.incarnation <= maxIncarnation
-      )
-        return { localMs, incarnation: what.event.incarnation, type: what.event.type };
+      if (what === undefined || !('event' in what) || what.event.node !== node) continue;
+      const { incarnation, type } = what.event;
+      if (incarnation <= maxIncarnation) return { localMs, incarnation, type };
     }
     return null;
   }

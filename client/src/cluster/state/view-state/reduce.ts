@@ -24,7 +24,7 @@ import { hasExpiredInFlightMessages, InFlightMessageTracker } from './flights.js
 import { trackEntries, trackOverwrites } from './log-entries.js';
 import { emptyViewState, type NodeView, type ViewState } from './state.js';
 import { alignPausedTimers, convertTimers, endLeases, noLeases, updateLeases } from './timers.js';
-import { countMissingEvents, countTraceEvent, type TraceCounts } from './trace-counts.js';
+import { countMissingEvents, countTraceEvent, type TraceCount } from './trace-counts.js';
 
 /**
  * A batch of trace events that reached this tab at `nowMs` on its own clock. `run` is the room's current run,
@@ -91,7 +91,6 @@ function sortByTime(clock: DisplayClock, events: readonly TraceEvent[]): readonl
   return timed.sort((a, b) => a.atMs - b.atMs).map(({ event }) => event);
 }
 
-type TallyOf = TraceCounts extends ReadonlyMap<string, infer Tally> ? Tally : never;
 type NodeIncarnation = { readonly node: NodeId; readonly incarnation: number };
 
 /** Applies one batch of events to a view state, copying each part of the state at most once. */
@@ -103,7 +102,7 @@ class ViewStateDraft {
   readonly #tracedUntilMs: Map<NodeId, number>;
   readonly #nowMs: number;
   readonly #historyBeforeMs: number;
-  #tallies: Map<string, TallyOf> | null = null;
+  readonly #tallies: Map<string, TraceCount>;
 
   constructor(rules: TraceRules, state: ViewState, nowMs: number, historyBeforeMs: number) {
     this.#rules = rules;
@@ -112,10 +111,10 @@ class ViewStateDraft {
     this.#historyBeforeMs = historyBeforeMs;
     this.#flights = new InFlightMessageTracker(state);
     this.#tracedUntilMs = new Map(state.tracedUntilMs);
+    this.#tallies = new Map(state.tallies);
   }
 
   takeEvent(event: TraceEvent): void {
-    this.#tallies ??= new Map(this.#state.tallies);
     countTraceEvent(this.#tallies, event);
     const localMs = eventToLocalTime(this.#state.clock, event.node, event.wallMs);
     this.#takeSpeed(event, localMs);
@@ -166,7 +165,7 @@ class ViewStateDraft {
       ...this.#flights.finish(this.#nowMs, clusterMs, state.clock.paused),
       nodes: state.clock.paused ? alignPausedTimers(nodes, clusterMs) : nodes,
       tracedUntilMs: this.#tracedUntilMs,
-      tallies: this.#tallies ?? state.tallies,
+      tallies: this.#tallies,
     };
   }
 
@@ -207,7 +206,7 @@ class ViewStateDraft {
   #takeCopy(info: MessageDisplayInfo): void {
     const { identifyCopy } = this.#rules;
     if (identifyCopy === undefined) return;
-    const missed = (): number => countMissingEvents(this.#tallies ?? this.#state.tallies).events;
+    const missed = (): number => countMissingEvents(this.#tallies).events;
     this.#state = {
       ...this.#state,
       spread: recordBroadcastCopy(this.#state.spread, info, identifyCopy, missed),
@@ -252,7 +251,12 @@ class ViewStateDraft {
       case 'started':
         this.#change(event, (node) => ({
           ...node,
-          ...this.#startStateOf(node, event),
+          // A late event does not revive a node that has gone down since.
+          nodeState:
+            this.#state.down.has(node.id) && event.incarnation === node.incarnation
+              ? node.nodeState
+              : 'running',
+          incarnation: event.incarnation,
           sinceMs: atMs,
           // A restarted node rebuilds its store.
           digest: event.incarnation > node.incarnation ? null : node.digest,
@@ -311,18 +315,6 @@ class ViewStateDraft {
     if (batches !== this.#state.batches) this.#state = { ...this.#state, batches };
   }
 
-  /**
-   * Returns a node's state after a `started` event. A late event does not revive a node that has gone down
-   * since.
-   */
-  #startStateOf(
-    node: NodeView,
-    { node: id, incarnation }: NodeIncarnation,
-  ): Pick<NodeView, 'nodeState' | 'incarnation'> {
-    const isGone = this.#state.down.has(id) && incarnation === node.incarnation;
-    return { nodeState: isGone ? node.nodeState : 'running', incarnation };
-  }
-
   #goDown(target: NodeIncarnation, nodeState: 'crashed' | 'stopped', atMs: number): void {
     if (target.incarnation < (this.#node(target.node)?.incarnation ?? 0)) return;
     this.#flights.inboxLost(target.node, atMs);
@@ -340,18 +332,16 @@ class ViewStateDraft {
     atMs: number,
     change: Partial<NodeView>,
   ): void {
-    this.#change(event, (node) => {
-      return {
-        ...node,
-        ...change,
-        ...convertTimers(node, event, atMs),
-        nodeState: 'running',
-        incarnation: event.incarnation,
-        sinceMs: node.nodeState === 'running' ? node.sinceMs : atMs,
-        overwritten: trackOverwrites(node, change.observation),
-        leases: updateLeases(node.leases, atMs, change.observation?.lease, atMs - event.atMs),
-      };
-    });
+    this.#change(event, (node) => ({
+      ...node,
+      ...change,
+      ...convertTimers(node, event, atMs),
+      nodeState: 'running',
+      incarnation: event.incarnation,
+      sinceMs: node.nodeState === 'running' ? node.sinceMs : atMs,
+      overwritten: trackOverwrites(node, change.observation),
+      leases: updateLeases(node.leases, atMs, change.observation?.lease, atMs - event.atMs),
+    }));
   }
 
   #node(id: NodeId): NodeView | undefined {

@@ -1,7 +1,7 @@
 import { isCountedTraceEvent, type TraceEvent } from '@quorate/runtime/trace';
 
 /** Counts of the trace events that one incarnation of a node emitted and that this tab received. */
-type TraceCount = {
+export type TraceCount = {
   /** The number of events that the node emitted, including those that were dropped. */
   readonly emitted: number;
   readonly received: number;

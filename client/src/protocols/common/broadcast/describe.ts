@@ -75,12 +75,8 @@ function describeWait(
   isNeverRelayed: boolean,
 ): Progress {
   const { narration, deliveries, flights } = run.state;
-  const [text, sender, value, names] = [
-    broadcastText.value,
-    run.name(origin),
-    quoteUserText(sent),
-    listNames(run, waiting),
-  ];
+  const [text, sender, value] = [broadcastText.value, run.name(origin), quoteUserText(sent)];
+  const names = listNames(run, waiting);
   const blocked = (why: string): Progress => ({ stage: 'blocked', text: text.blocked(value, names), why });
   const working = (why: string): Progress => ({
     stage: 'working',

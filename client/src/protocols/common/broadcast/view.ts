@@ -2,9 +2,12 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import { evictOldest, formatBroadcastId } from '@quorate/protocols/core';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import type { Narration, TrackedBroadcast } from '../../../cluster/state/narration/narration-state.js';
-import type { EventTime, TimelineEvent } from '../../../cluster/state/timeline/timeline-events.js';
-import { withTimelineEvent } from '../../../cluster/state/timeline/timeline-events.js';
-import { relativeMessageRedundancy } from '../../../cluster/state/view-state/deliveries.js';
+import {
+  type EventTime,
+  type TimelineEvent,
+  withTimelineEvent,
+} from '../../../cluster/state/timeline/timeline-events.js';
+import { hasCountedAllCopies } from '../../../cluster/state/view-state/deliveries.js';
 import { countMissingEvents } from '../../../cluster/state/view-state/trace-counts.js';
 import { combineText } from '../../protocol-text.js';
 import type { NarratedRun, ProtocolView, StoredTable } from '../../protocol-view.js';
@@ -35,21 +38,13 @@ export function createBroadcastView(
 function listStored({ state, nameOf }: NarratedRun): readonly StoredTable[] {
   const text = labelsText.value;
   const missed = countMissingEvents(state.tallies).events;
-  const rows = [...state.narration.broadcasts].map(
-    ([
-      id,
-      {
-        origin,
-        text: value,
-        deliveredBy: { size },
-      },
-    ]) => {
-      const spread = state.spread.get(id);
-      const isComplete = spread !== undefined && relativeMessageRedundancy(spread, size, missed) !== null;
-      const note = text.reached(size) + (isComplete ? ` (${text.spread(spread.hops, spread.copies)})` : '');
-      return { key: nameOf(origin), value, note };
-    },
-  );
+  const rows = [...state.narration.broadcasts].map(([id, { origin, text: value, deliveredBy }]) => {
+    const { size } = deliveredBy;
+    const spread = state.spread.get(id);
+    const isComplete = spread !== undefined && hasCountedAllCopies(spread, size, missed);
+    const note = text.reached(size) + (isComplete ? ` (${text.spread(spread.hops, spread.copies)})` : '');
+    return { key: nameOf(origin), value, note };
+  });
   return [{ title: text.broadcasts, rows }];
 }
 

@@ -2,8 +2,11 @@ import { emptyLogObservation, serverInstanceName } from '@quorate/protocols/core
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { expect, test } from 'vitest';
 import { applyTraceEvent } from '../../../cluster/state/narration/narration.js';
-import type { Narration, NodeStateForNarration } from '../../../cluster/state/narration/narration-state.js';
-import { emptyNarration } from '../../../cluster/state/narration/narration-state.js';
+import {
+  emptyNarration,
+  type Narration,
+  type NodeStateForNarration,
+} from '../../../cluster/state/narration/narration-state.js';
 import { emptyViewState } from '../../../cluster/state/view-state/state.js';
 import { protocolViews } from '../../registry.js';
 
