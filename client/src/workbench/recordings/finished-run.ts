@@ -51,7 +51,7 @@ export function showFailure({
 }: Stores<'viewStore' | 'navigation' | 'timeline'>): void {
   const failureMs = findFailureTime(viewStore);
   timeline.showTime(failureMs ?? viewStore.liveMs());
-  if (failureMs !== null) navigation.panel.value = 'events';
+  if (failureMs !== null) navigation.panel.value = 'messages';
 }
 
 /** Replays the lead-up to the recorded failure in slow motion. */
