@@ -45,7 +45,6 @@ export const PollOutcomeSchema = v.object({
   first: v.nullable(CountsSchema),
   last: CountsSchema,
 });
-export type PollOutcome = v.InferOutput<typeof PollOutcomeSchema>;
 
 export const PollSchema = v.object({
   ...pollContent,
