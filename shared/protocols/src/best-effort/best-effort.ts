@@ -1,4 +1,4 @@
-import { readIncarnation, writeIncarnation } from '../common/broadcast/incarnation.js';
+import { readIncarnation, writeIncarnation } from '../common/broadcast/server.js';
 import { summariseDeliveries } from '../common/broadcast/observe.js';
 import { encodeBroadcastReply } from '../common/broadcast/reply.js';
 import {

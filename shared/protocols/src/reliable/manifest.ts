@@ -1,4 +1,4 @@
-import { createBroadcastClaim } from '../common/broadcast/claims.js';
+import { createBroadcastClaim } from '../common/broadcast/manifest.js';
 import { freeClusterStaggerMs, maxSmallRoomNodes } from '../common/broadcast/free-cluster.js';
 import { type LazyClaim, maxToleratedCrashes, maxVoters, type ProtocolManifest } from '../core/index.js';
 import { type DetectorMessage, detectorInstanceName } from '../detector/index.js';

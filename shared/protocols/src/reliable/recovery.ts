@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { readIncarnation } from '../common/broadcast/incarnation.js';
+import { readIncarnation } from '../common/broadcast/server.js';
 import {
   nodeIdSchema,
   nonNegativeIntegerSchema,

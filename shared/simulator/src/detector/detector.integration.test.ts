@@ -7,13 +7,13 @@ import { isFull } from '@quorate/protocols/testing/suite.js';
 import { describe, expect, it } from 'vitest';
 import { faultKinds } from '../faults/fault-kinds.js';
 import { runSeedSimulation } from '../seeds/run-seed.js';
-import { fixedTimeoutDetector } from './fixed-timeout.js';
+import { fixedTimeoutDetector } from '../../testing/detector/fixed-timeout.js';
 import {
   type DetectorUnderTest,
   type MeasurementConditions,
   measureFailureDetectionTimes,
   measureFalseSuspicions,
-} from './measure.js';
+} from '../../testing/detector/measure.js';
 import { standaloneDetector } from './standalone.js';
 
 const faults = new Set(faultKinds);

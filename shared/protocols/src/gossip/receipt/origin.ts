@@ -1,4 +1,4 @@
-import { readIncarnation, writeIncarnation } from '../../common/broadcast/incarnation.js';
+import { readIncarnation, writeIncarnation } from '../../common/broadcast/server.js';
 import { encodeBroadcastReply } from '../../common/broadcast/reply.js';
 import type { DiskContents, RequestId, WriteId } from '../../core/index.js';
 import { maxWaitingBroadcasts } from '../limits.js';

@@ -6,12 +6,12 @@ import {
   type SuspicionChange,
   seedRandom,
 } from '@quorate/protocols/core';
-import { perfectNetwork } from '../cluster/network.js';
-import type { VirtualNode } from '../cluster/node.js';
-import { sampleUniform } from '../faults/sampling.js';
-import { createSimulatedNodeIds, SeedCluster } from '../seeds/seed-cluster.js';
-import type { SimulatedProtocol } from '../verification.js';
-import { standaloneDetector } from './standalone.js';
+import { perfectNetwork } from '../../src/cluster/network.js';
+import type { VirtualNode } from '../../src/cluster/node.js';
+import { sampleUniform } from '../../src/faults/sampling.js';
+import { createSimulatedNodeIds, SeedCluster } from '../../src/seeds/seed-cluster.js';
+import type { SimulatedProtocol } from '../../src/verification.js';
+import { standaloneDetector } from '../../src/detector/standalone.js';
 
 /** A failure detector to be measured, with its options. */
 export type DetectorUnderTest = {
