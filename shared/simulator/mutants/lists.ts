@@ -5,15 +5,45 @@ import { detectorMutants } from './detector.js';
 import { multiPaxosMutants } from './multi-paxos.js';
 import type { BaseMutant, ListedMutant, Mutant, MutantList } from './mutant.js';
 import { paxosMutants } from './paxos.js';
-import { pbftMutants } from './pbft/index.js';
-import { raftMutants } from './raft/index.js';
+import { agreementMutants, pbftClientMutants } from './pbft/agreement.js';
+import { byzantineMutants } from './pbft/byzantine.js';
+import { catchUpMutants, checkpointMutants } from './pbft/checkpoints.js';
+import { durabilityMutants } from './pbft/durability.js';
+import { viewChangeMutants } from './pbft/views.js';
+import { raftClientMutants } from './raft/clients.js';
+import { electionMutants } from './raft/elections.js';
+import { membershipMutants } from './raft/membership.js';
+import { commitmentMutants, replicationMutants, snapshotMutants } from './raft/replication.js';
+import { runtimeMutants } from './raft/runtime.js';
 import { zabMutants } from './zab.js';
 
 /** The mutant lists of the protocols that have mutants. */
 const lists: readonly MutantList[] = [
-  raftMutants,
+  {
+    protocol: 'raft',
+    mutants: [
+      ...electionMutants,
+      ...replicationMutants,
+      ...commitmentMutants,
+      ...snapshotMutants,
+      ...raftClientMutants,
+      ...membershipMutants,
+      ...runtimeMutants,
+    ],
+  },
   zabMutants,
-  pbftMutants,
+  {
+    protocol: 'pbft',
+    mutants: [
+      ...agreementMutants,
+      ...durabilityMutants,
+      ...viewChangeMutants,
+      ...catchUpMutants,
+      ...checkpointMutants,
+      ...pbftClientMutants,
+      ...byzantineMutants,
+    ],
+  },
   paxosMutants,
   multiPaxosMutants,
   bestEffortMutants,

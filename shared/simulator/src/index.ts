@@ -1,5 +1,5 @@
 export { Checkpoint } from './checkpoint.js';
-export { describeInvariant } from './checks/invariant-descriptions.js';
+export { describeInvariant } from './checks/invariant-monitor.js';
 export {
   createSimulatedIdentity,
   type SimulatedIdentity,

@@ -12,8 +12,8 @@ import {
 import { isFull } from '@quorate/protocols/testing/suite.js';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { HistoryLine } from './history.js';
 import { checkLinearizability } from './linearizability.js';
+import type { HistoryLine } from './operations.js';
 
 type Invocation = Pick<HistoryLine, 'f' | 'key' | 'value'> & { readonly ifVersion?: number };
 type ExecutedOperation = {

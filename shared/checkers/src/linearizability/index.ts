@@ -1,2 +1,2 @@
-export type { HistoryLine } from './history.js';
 export { checkLinearizability } from './linearizability.js';
+export type { HistoryLine } from './operations.js';

@@ -1,7 +1,7 @@
 import type { Json } from '@quorate/protocols/commands';
 import { describe, expect, it } from 'vitest';
-import { type HistoryLine, InvalidHistoryError } from './history.js';
 import { checkLinearizability } from './linearizability.js';
+import { type HistoryLine, InvalidHistoryError } from './operations.js';
 
 type Invocation = {
   readonly f: HistoryLine['f'];

@@ -1,6 +1,6 @@
 import type { Json } from '@quorate/protocols/commands';
-import type { HistoryLine } from './history.js';
 import { findDirectChildOnPath, type ModelOperation, StoreModel, type StoreModelState } from './model.js';
+import type { HistoryLine } from './operations.js';
 import {
   describeOperation,
   type HistoryOperation,

@@ -1,6 +1,6 @@
 import type { Json } from '@quorate/protocols/commands';
 import { encodeCanonical } from '@quorate/protocols/encoding';
-import type { HistoryLine } from './history.js';
+import type { HistoryLine } from './operations.js';
 import { type HistoryOperation, isJsonArray } from './operations.js';
 
 /**

@@ -1,11 +1,10 @@
-import { readIncarnation, writeIncarnation } from '../common/broadcast/server.js';
-import { summariseDeliveries } from '../common/broadcast/observe.js';
 import { encodeBroadcastReply } from '../common/broadcast/reply.js';
 import {
   addSequenceNumber,
   addSequenceNumbersUpTo,
   createSequenceSet,
 } from '../common/broadcast/sequence-set.js';
+import { readIncarnation, summariseDeliveries, writeIncarnation } from '../common/broadcast/server.js';
 import {
   assert,
   type Effect,

@@ -1,5 +1,4 @@
-import { createBroadcastClaim } from '../common/broadcast/manifest.js';
-import { freeClusterStaggerMs } from '../common/broadcast/free-cluster.js';
+import { createBroadcastClaim, freeClusterStaggerMs } from '../common/broadcast/manifest.js';
 import { type LazyClaim, maxVoters, type ProtocolManifest } from '../core/index.js';
 import type { BestEffortMessage } from './messages.js';
 import { type BestEffortOptions, limits, parseOptions } from './options.js';

@@ -1,4 +1,4 @@
-import { summariseDeliveries } from '../common/broadcast/observe.js';
+import { summariseDeliveries } from '../common/broadcast/server.js';
 import {
   type Effect,
   emptyLogObservation,

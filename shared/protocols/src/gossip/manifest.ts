@@ -1,5 +1,8 @@
-import { createBroadcastClaim } from '../common/broadcast/manifest.js';
-import { freeClusterStaggerMs, maxSmallRoomNodes } from '../common/broadcast/free-cluster.js';
+import {
+  createBroadcastClaim,
+  freeClusterStaggerMs,
+  maxSmallRoomNodes,
+} from '../common/broadcast/manifest.js';
 import type { LazyClaim, ProtocolManifest } from '../core/index.js';
 import type { GossipMessage } from './messages.js';
 import { type GossipOptions, limits, parseOptions } from './options.js';

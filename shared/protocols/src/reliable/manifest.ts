@@ -1,5 +1,8 @@
-import { createBroadcastClaim } from '../common/broadcast/manifest.js';
-import { freeClusterStaggerMs, maxSmallRoomNodes } from '../common/broadcast/free-cluster.js';
+import {
+  createBroadcastClaim,
+  freeClusterStaggerMs,
+  maxSmallRoomNodes,
+} from '../common/broadcast/manifest.js';
 import { type LazyClaim, maxToleratedCrashes, maxVoters, type ProtocolManifest } from '../core/index.js';
 import { type DetectorMessage, detectorInstanceName } from '../detector/index.js';
 import type { ReliableMessage } from './messages.js';

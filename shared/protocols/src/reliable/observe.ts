@@ -1,5 +1,5 @@
-import { summariseDeliveries } from '../common/broadcast/observe.js';
 import { getSequenceSetSize } from '../common/broadcast/sequence-set.js';
+import { summariseDeliveries } from '../common/broadcast/server.js';
 import { compareIds, emptyLogObservation, formatNodeList, type Observation } from '../core/index.js';
 import { getUndeliveredSequenceNumbers } from './delivery.js';
 import type { ReliableBroadcastState } from './state.js';

@@ -6,7 +6,6 @@ export { slowMotionTransitMs } from './limits.js';
 export { LinkRequests } from './links/link-requests.js';
 export { ProgramFailure, type RuntimeOptions, realTimeTraceOptions } from './options.js';
 export * from './ports.js';
-export * from './ports.js';
 export type { Run } from './run.js';
 export type { Membership, RunSpec } from './run-spec.js';
 export { Runtime } from './runtime.js';

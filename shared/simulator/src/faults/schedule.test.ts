@@ -2,8 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { createSimulatedNodeIds } from '../seeds/seed-cluster.js';
 import { sampleFaultAndLoadPlan } from '../seeds/swarm.js';
 import { formatScheduledFault, type ScheduledFault } from './actions.js';
-import { getLivenessExpectation, sampleFaultBudget } from './budget.js';
-import { exceedsClockBound } from './clocks.js';
+import { exceedsClockBound, getLivenessExpectation, sampleFaultBudget } from './budget.js';
 import { type FaultKind, faultKinds, scheduledFaultKinds } from './fault-kinds.js';
 import { maxFaultPhaseMs, sampleFaultSchedule } from './schedule.js';
 

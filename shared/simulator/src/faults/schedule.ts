@@ -10,7 +10,7 @@ import {
 } from '@quorate/protocols/core';
 import type { InjectedFault, ScheduledFault } from './actions.js';
 import type { FaultBudget } from './budget.js';
-import { sampleClockRate } from './clocks.js';
+import { sampleClockRate } from './budget.js';
 import { type FaultKind, type ScheduledFaultKind, scheduledFaultKinds } from './fault-kinds.js';
 import { partitionShapes, samplePartition } from './partitions.js';
 import { sampleExponential, sampleFaultIntensity, sampleLogUniform, sampleUniform } from './sampling.js';

@@ -13,8 +13,7 @@ import type { TraceEvent } from '@quorate/runtime/trace';
 import { Checkpoint } from '../checkpoint.js';
 import type { SimulationViolation } from '../checks/invariant-monitor.js';
 import { StablePeriod } from '../checks/stable-period.js';
-import { isStandaloneDetector } from '../detector/standalone.js';
-import { createDetectorWorkload } from '../detector/workload.js';
+import { createDetectorWorkload, isStandaloneDetector } from '../detector/standalone.js';
 import type { ScheduledFault } from '../faults/actions.js';
 import { type FaultBudget, sampleFaultBudget } from '../faults/budget.js';
 import {

@@ -2,8 +2,12 @@ import { checkLinearizability } from '@quorate/checkers/linearizability';
 import type { RandomState, Violation } from '@quorate/protocols/core';
 import type { VirtualNode } from '../cluster/node.js';
 import type { ScheduledFault } from '../faults/actions.js';
-import { type FaultBudget, getLivenessExpectation, type LivenessExpectation } from '../faults/budget.js';
-import { exceedsClockBound } from '../faults/clocks.js';
+import {
+  exceedsClockBound,
+  type FaultBudget,
+  getLivenessExpectation,
+  type LivenessExpectation,
+} from '../faults/budget.js';
 import type { SeedCluster } from '../seeds/seed-cluster.js';
 import { type ClientLoad, StoreClients } from './store-clients.js';
 import { createViolationOutcome, type SeedOutcome, type Workload } from './workload-types.js';

@@ -3,7 +3,5 @@ export * from './admission.js';
 export { fifoClientProcess, leaderBasedClientProcess } from './client.js';
 export type { ClientState } from './client-state.js';
 export * from './messages.js';
-export * from './messages.js';
-export * from './messages.js';
 export * from './options.js';
 export * from './responses.js';

@@ -17,7 +17,7 @@ import {
   type SimulatorStrategy,
   simulatorStrategies,
 } from '../../faults/index.js';
-import { computeSnapshotDigest } from '../snapshots/snapshot-digest.js';
+import { computeSnapshotDigest } from '../snapshots/snapshot-transfer.js';
 
 const mutator: MessageMutator<ToyMessage> = {
   equivocate: () => null,

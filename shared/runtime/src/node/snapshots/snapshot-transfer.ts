@@ -1,3 +1,5 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import type { NodeId } from '@quorate/protocols/core';
 import type { Frame } from '../../wire/index.js';
 import {
@@ -8,6 +10,7 @@ import {
   snapshotChunkBytes,
   snapshotRetryMs,
 } from '../limits.js';
+import type { RunSpec } from '../run-spec.js';
 import type { CancelCallback, ClusterClock } from '../time/cluster-clock.js';
 
 type Address = { readonly run: string; readonly to: string };
@@ -237,4 +240,14 @@ function concat(chunks: readonly Uint8Array[], total: number): Uint8Array {
     offset += chunk.length;
   }
   return data;
+}
+
+/** Returns the SHA-256 hash of a snapshot in hexadecimal, for protocols that certify snapshots. */
+export function computeSnapshotDigest(snapshot: Uint8Array): string {
+  return bytesToHex(sha256(snapshot));
+}
+
+/** Returns the `digest` field of a snapshot event, which is present only if the protocol certifies snapshots. */
+export function digestField({ protocol }: RunSpec, snapshot: Uint8Array): { readonly digest?: string } {
+  return protocol.signed?.provesSnapshots ? { digest: computeSnapshotDigest(snapshot) } : {};
 }

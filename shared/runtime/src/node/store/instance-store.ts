@@ -14,8 +14,8 @@ import { maxPendingQueries } from '../limits.js';
 import type { DiskAreaContents, EncodedDiskOp } from '../ports.js';
 import type { ProcessLoop } from '../process-loop.js';
 import type { RunServices } from '../run-services.js';
-import { digestField } from '../snapshots/snapshot-digest.js';
 import type { LocalSnapshot } from '../snapshots/snapshot-exchange.js';
+import { digestField } from '../snapshots/snapshot-transfer.js';
 import { toDeliveryEvent } from '../tracing/run-tracer.js';
 
 type AnyEffect = Effect<unknown>;
