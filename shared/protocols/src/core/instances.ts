@@ -13,14 +13,6 @@ export const clientInstanceName: InstanceName = 'client';
 /** The output of a failure detector: it now suspects a node, or trusts it again. */
 export type SuspicionChange = { readonly type: 'suspect' | 'trust'; readonly node: NodeId };
 
-/**
- * The output of a lower-layer process, such as a failure detector, converted to an input event for the
- * process above it. The runtime adds the timestamp.
- */
-export type LowerLayerEvent =
-  | SuspicionChange
-  | { readonly type: 'indicated'; readonly from: InstanceName; readonly output: unknown };
-
 /** Describes one of a protocol's processes: which nodes run it, and which other processes it depends on. */
 export type ProtocolInstance<State, Message, Options> = {
   readonly process: Process<State, Message, Options>;
@@ -29,14 +21,8 @@ export type ProtocolInstance<State, Message, Options> = {
    * every node.
    */
   readonly runsAt: 'servers' | 'all';
-  /**
-   * The lower-layer processes on the same node that this process depends on, by name. Each entry is a
-   * function that converts that layer's output into an event for this process. Outputs from before this
-   * process's `start` event are not delivered.
-   */
-  readonly uses?: {
-    readonly [below: InstanceName]: (output: unknown, from: InstanceName) => LowerLayerEvent;
-  };
+  /** The failure detectors on the same node whose output this process receives as `suspect` and `trust` events. */
+  readonly uses?: readonly InstanceName[];
 };
 
 /**
@@ -55,17 +41,9 @@ export type ProcessPlacement = {
 };
 
 /** Converts a failure detector's output to a `suspect` or `trust` event. */
-export function toSuspicionEvent(output: unknown): LowerLayerEvent {
+export function toSuspicionEvent(output: unknown): SuspicionChange {
   assert(isSuspicion(output), 'a failure detector outputs only suspect or trust indications');
   return { type: output.type, node: output.node };
-}
-
-/**
- * Wraps a lower layer's output, such as a delivered broadcast, in an `indicated` event for the process above
- * it.
- */
-export function toLowerLayerOutputEvent(output: unknown, from: InstanceName): LowerLayerEvent {
-  return { type: 'indicated', from, output };
 }
 
 /**

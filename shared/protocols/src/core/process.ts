@@ -88,13 +88,6 @@ export type ProcessEvent<Message> =
     }
   /** The underlying failure detector now suspects a node, or trusts it again. */
   | { readonly type: 'suspect' | 'trust'; readonly now: number; readonly node: NodeId }
-  /** An output of a lower-layer process on the same node, such as a delivered broadcast. */
-  | {
-      readonly type: 'indicated';
-      readonly now: number;
-      readonly from: InstanceName;
-      readonly output: unknown;
-    }
   /**
    * The link to `peer` has come up, gone down or failed to open. `connectFailed` reports one failed attempt
    * to open a link that the process requested. Attempts continue until the request is withdrawn.
@@ -206,10 +199,7 @@ export type Effect<Message> =
   | { readonly type: 'refuse'; readonly request: RequestId; readonly error: RequestError }
   /** Crashes the node, because the user's program that it runs has failed. */
   | { readonly type: 'crash'; readonly reason: string }
-  /**
-   * Emits an output, such as a delivered broadcast or a suspected failure, to the processes on this node that
-   * are layered on this one.
-   */
+  /** Emits an output: a delivered broadcast for the application, or a failure detector's change of suspicion. */
   | { readonly type: 'indicate'; readonly output: unknown }
   /**
    * Requests or releases a link to `peer`. Unless the link is already up, a `peerUp` or `connectFailed` event

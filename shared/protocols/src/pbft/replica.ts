@@ -105,7 +105,6 @@ function handle(step: PbftStepContext, event: ProcessEvent<PbftMessage>): void {
     case 'queried':
     case 'suspect':
     case 'trust':
-    case 'indicated':
     case 'peerDown':
     case 'connectFailed':
     case 'speedChanged':

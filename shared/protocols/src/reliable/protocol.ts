@@ -1,4 +1,4 @@
-import { type Protocol, toSuspicionEvent } from '../core/index.js';
+import type { Protocol } from '../core/index.js';
 import {
   createFailureDetectorLayer,
   type DetectorMessage,
@@ -35,7 +35,7 @@ export const reliableBroadcastProtocol: Protocol<
     server: {
       ...reliableBroadcastManifest.instances.server,
       process: reliableBroadcastServer,
-      uses: { [detectorInstanceName]: toSuspicionEvent },
+      uses: [detectorInstanceName],
     },
     [detectorInstanceName]: createFailureDetectorLayer<ReliableMessage, ReliableBroadcastOptions>(
       ({ detector }) => detector,

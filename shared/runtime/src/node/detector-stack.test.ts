@@ -1,4 +1,4 @@
-import { type AnyProtocol, getProcessNamesForNode, toSuspicionEvent } from '@quorate/protocols/core';
+import { type AnyProtocol, getProcessNamesForNode } from '@quorate/protocols/core';
 import {
   createFailureDetectorLayer,
   detectorInstanceName,
@@ -24,7 +24,7 @@ const stack: AnyProtocol = {
     detector: createFailureDetectorLayer<ToyMessage, ToyOptions>(() =>
       parseDetectorOptions({ heartbeatMs: 100 }),
     ),
-    server: { ...toyProtocol.instances.server, uses: { [detectorInstanceName]: toSuspicionEvent } },
+    server: { ...toyProtocol.instances.server, uses: [detectorInstanceName] },
   },
 };
 

@@ -10,6 +10,7 @@ import {
   type Process,
   type ProcessEvent,
   serverInstanceName,
+  toSuspicionEvent,
   unreachable,
   type WriteId,
 } from '@quorate/protocols/core';
@@ -316,10 +317,9 @@ export class Instance implements Stepper {
     if (node.tracing) tracer.traceDeliveries(this.name, output);
     let isConsumed = false;
     for (const [above, loop] of loops) {
-      const read = spec.protocol.instances[above]?.uses?.[this.name];
-      if (read === undefined) continue;
+      if (!spec.protocol.instances[above]?.uses?.includes(this.name)) continue;
       isConsumed = true;
-      loop.dispatchLocal(read(output, this.name));
+      loop.dispatchLocal(toSuspicionEvent(output));
     }
     if (!isConsumed) node.options.onIndicate?.(spec.run, this.name, output);
   }

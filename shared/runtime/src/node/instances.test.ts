@@ -88,24 +88,10 @@ describe('failure detector output', () => {
   });
 });
 
-describe('a delivered broadcast', () => {
-  it('is passed in order to every process that uses the broadcast layer, with the name of that layer', () => {
-    const { node } = stackedNode(1);
-    for (const text of ['a', 'b']) node.injectMessage('n2', { type: 'say', text }, 'broadcast');
-    for (const instance of ['server', 'client']) {
-      expect(node.eventsOfType('indicated', instance)).toMatchObject([
-        { from: 'broadcast', output: 'a' },
-        { from: 'broadcast', output: 'b' },
-      ]);
-    }
-    expect(node.indications).toEqual([]);
-  });
-
-  it('goes to the runtime’s `onIndicate` callback if no process uses the broadcast layer', () => {
-    const { node } = stackedNode(1, ['broadcast']);
-    node.injectMessage('n2', { type: 'say', text: 'a' }, 'broadcast');
-    expect(node.indications).toEqual(['a']);
-  });
+it('a delivered broadcast goes to the runtime’s `onIndicate` callback', () => {
+  const { node } = stackedNode(1, ['broadcast']);
+  node.injectMessage('n2', { type: 'say', text: 'a' }, 'broadcast');
+  expect(node.indications).toEqual(['a']);
 });
 
 it('a message to a local process that has not started yet is delivered once that process starts', () => {

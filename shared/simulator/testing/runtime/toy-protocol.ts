@@ -15,8 +15,6 @@ import {
   type RequestId,
   type Signed,
   seedRandom,
-  toLowerLayerOutputEvent,
-  toSuspicionEvent,
 } from '@quorate/protocols/core';
 
 /** A message of the toy protocol. `do` makes the receiver return exactly the given effects. */
@@ -260,10 +258,7 @@ const toyBroadcast: Process<object, ToyMessage, ToyOptions> = {
   observe: () => shown,
 };
 
-/**
- * A test protocol built from stacked components. Its server uses a failure detector, and its server and
- * client both use a broadcast component.
- */
+/** A test protocol with four processes. Its server uses a failure detector. */
 export const layeredToyProtocol: AnyProtocol = {
   ...toyProtocol,
   parseMessage: (body, to) => {
@@ -274,10 +269,7 @@ export const layeredToyProtocol: AnyProtocol = {
   instances: {
     detector: { process: toyDetector, runsAt: 'servers' },
     broadcast: { process: toyBroadcast, runsAt: 'all' },
-    server: {
-      ...toyProtocol.instances.server,
-      uses: { detector: toSuspicionEvent, broadcast: toLowerLayerOutputEvent },
-    },
-    client: { process: toyProcess, runsAt: 'all', uses: { broadcast: toLowerLayerOutputEvent } },
+    server: { ...toyProtocol.instances.server, uses: ['detector'] },
+    client: { process: toyProcess, runsAt: 'all' },
   },
 };
