@@ -1,4 +1,5 @@
-import { InvalidArgumentError } from 'commander';
+import { availableParallelism } from 'node:os';
+import { InvalidArgumentError, Option } from 'commander';
 
 /** Returns a parser for a command-line option that must be an integer from `min` to `max`. */
 export function createIntegerOptionParser(min: number, max: number): (text: string) => number {
@@ -14,4 +15,10 @@ export function createIntegerOptionParser(min: number, max: number): (text: stri
 /** Returns a parser for a comma-separated list of integers from `min` to `max`. */
 export function createIntegerListParser(min: number, max: number): (text: string) => number[] {
   return (text) => text.split(',').map(createIntegerOptionParser(min, max));
+}
+
+export function createWorkersOption(): Option {
+  return new Option('--workers <n>', 'number of threads')
+    .argParser(createIntegerOptionParser(1, 256))
+    .default(availableParallelism(), 'one per core');
 }

@@ -175,27 +175,21 @@ function takeCas(words: TokenReader): Command {
 function takeRequest(takeCommand: (words: TokenReader) => Command): Reader {
   return (words) => {
     const command = validateCommand(words, takeCommand(words));
-    words.takeWord('at');
-    return {
-      type: 'request',
-      command,
-      at: parseNodeSelector(words),
-      name: words.takeIf('as') ? parseNameToken(words) : null,
-    };
+    return { type: 'request', command, ...takeSubmission(words) };
   };
 }
 
 function takeValueCommand(type: 'broadcast' | 'propose'): Reader {
   return (words) => {
     const value = parseJsonToken(words, `the value to ${type}`);
-    words.takeWord('at');
-    return {
-      type,
-      value,
-      at: parseNodeSelector(words),
-      name: words.takeIf('as') ? parseNameToken(words) : null,
-    };
+    return { type, value, ...takeSubmission(words) };
   };
+}
+
+/** Parses the end of a request, such as `at leader as write`. */
+function takeSubmission(words: TokenReader): { readonly at: NodeSelector; readonly name: string | null } {
+  words.takeWord('at');
+  return { at: parseNodeSelector(words), name: words.takeIf('as') ? parseNameToken(words) : null };
 }
 
 /** Applies the store's own validation, such as the value size limit. */

@@ -297,14 +297,8 @@ export class ScriptRunner {
     const twice = resolver.ids.find((id) => sides.filter((side) => side.includes(id)).length > 1);
     if (twice !== undefined) throw new ImpossibleStepError(`${twice} is on two sides: name it once`);
     resolver.setPartition(sides);
-    const links = sides.flatMap((side) =>
-      pairs(
-        side,
-        resolver.ids.filter((id) => !side.includes(id)),
-        false,
-      ),
-    );
-    this.#cut(links);
+    const outside = (side: readonly NodeId[]) => resolver.ids.filter((id) => !side.includes(id));
+    this.#cut(sides.flatMap((side) => pairs(side, outside(side))));
   }
 
   #heal(): void {
@@ -355,16 +349,7 @@ type ActionStep = Exclude<
   { type: 'cluster' | 'run' | 'runUntil' | 'settle' | 'expect' | 'show' }
 >;
 
-function pairs(from: readonly NodeId[], to: readonly NodeId[], bothWays: boolean): readonly DirectedLink[] {
-  return from.flatMap((a) =>
-    to.flatMap((b) => {
-      if (a === b) return [];
-      return bothWays
-        ? [
-            { from: a, to: b },
-            { from: b, to: a },
-          ]
-        : [{ from: a, to: b }];
-    }),
-  );
+function pairs(from: readonly NodeId[], to: readonly NodeId[], bothWays = false): readonly DirectedLink[] {
+  const links = from.flatMap((a) => to.filter((b) => b !== a).map((b) => ({ from: a, to: b })));
+  return bothWays ? links.flatMap((link) => [link, { from: link.to, to: link.from }]) : links;
 }

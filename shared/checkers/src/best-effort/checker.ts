@@ -66,7 +66,7 @@ export class BestEffortChecker extends BroadcastChecker<BestEffortState, BestEff
    * Checks validity at the end of a run. The check is skipped if retransmission is off, because any message
    * may then be lost.
    */
-  protected checkAtQuiescence(remaining: readonly NodeId[]): Violation | null {
+  atQuiescence(remaining: readonly NodeId[]): Violation | null {
     if (this.options.retransmitMs === 0) return null;
     for (const [name, { id, acceptedIn }] of this.known) {
       if (acceptedIn === null || !remaining.includes(id.origin)) continue;

@@ -22,7 +22,7 @@ class Checker extends BroadcastChecker<null, never> {
     return null;
   }
 
-  protected checkAtQuiescence(): null {
+  atQuiescence(): null {
     return null;
   }
 

@@ -53,7 +53,7 @@ type PayloadRecord = { requestCount: number; readonly names: Set<string> };
 
 /**
  * Base class for the invariant checkers of broadcast protocols. It checks the common invariants from
- * requests, replies and deliveries alone. Subclasses add their own in `checkStep` and `checkAtQuiescence`.
+ * requests, replies and deliveries alone. Subclasses add their own in `checkStep` and `atQuiescence`.
  */
 export abstract class BroadcastChecker<State, Message> implements InvariantChecker<State, Message> {
   abstract readonly invariants: readonly Invariant[];
@@ -100,9 +100,7 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     member.requested.clear();
   }
 
-  atQuiescence(remaining: readonly NodeId[]): Violation | null {
-    return this.checkAtQuiescence(remaining);
-  }
+  abstract atQuiescence(remaining: readonly NodeId[]): Violation | null;
 
   /** Returns whether the node's crash count is still the given one. */
   protected hasNotCrashedSince(node: NodeId, crashCount: number | null): boolean {
@@ -140,8 +138,6 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     event: ProcessEvent<Message>,
     effects: readonly Effect<Message>[],
   ): Violation | null;
-
-  protected abstract checkAtQuiescence(remaining: readonly NodeId[]): Violation | null;
 
   private recordRequest(node: NodeId, request: RequestId, payload: Uint8Array): void {
     const key = bytesToMapKey(payload);

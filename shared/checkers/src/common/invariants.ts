@@ -43,18 +43,7 @@ export function getLeaseInvariants({
  * ordering invariant, or null if the options guarantee no order.
  */
 export function createDeliveryInvariants(fifo: string | null): readonly TraceInvariant[] {
-  const order: readonly TraceInvariant[] =
-    fifo === null
-      ? []
-      : [
-          {
-            name: fifo,
-            description:
-              'Broadcasts from one incarnation of an origin are delivered in the order in which they were sent.',
-            kind: 'fifo',
-          },
-        ];
-  return [
+  const invariants: TraceInvariant[] = [
     {
       name: 'no-duplication',
       description: 'No node delivers a broadcast twice in one incarnation.',
@@ -66,6 +55,9 @@ export function createDeliveryInvariants(fifo: string | null): readonly TraceInv
         'A node delivers only messages that their origin broadcast, with the original payload and id.',
       kind: 'same-content',
     },
-    ...order,
   ];
+  if (fifo === null) return invariants;
+  const description =
+    'Broadcasts from one incarnation of an origin are delivered in the order in which they were sent.';
+  return [...invariants, { name: fifo, description, kind: 'fifo' }];
 }

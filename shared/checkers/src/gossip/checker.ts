@@ -120,7 +120,7 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
     return reason === null ? null : { node, ...reason };
   }
 
-  protected checkAtQuiescence(remaining: readonly NodeId[]): Violation | null {
+  atQuiescence(remaining: readonly NodeId[]): Violation | null {
     if (this.options.variant === 'fan-out') return null;
     const open = this.overlay.checkAtQuiescence(remaining) ?? this.checkAgreement(remaining);
     if (open !== null || this.options.variant === 'flooding') return open;

@@ -88,10 +88,7 @@ export function recordReplicaProgress(memory: ReplicaHistory, state: PbftState):
   memory.lastSubmitted = state.lastSubmitted;
   memory.submittedIndex = state.submittedIndex;
   memory.executed = state.executed;
-  for (const key of memory.acceptedDigests.keys()) {
-    if (memory.acceptedDigests.size <= maxTrackedSlots) return;
-    memory.acceptedDigests.delete(key);
-  }
+  evictOldest(memory.acceptedDigests, maxTrackedSlots);
 }
 
 /**

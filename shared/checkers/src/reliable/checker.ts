@@ -84,14 +84,13 @@ export class ReliableChecker extends BroadcastChecker<ReliableBroadcastState, Re
     const mirror = this.mirrorOf(node);
     applyCompletedWrites(mirror, event);
     this.noteDropped(node, state, effects);
-    const violation =
-      (event.type === 'start' ? this.checkMissedOnDisk(node, event.disk) : null) ??
-      this.checkEffects(node, mirror, effects);
+    let violation = event.type === 'start' ? this.checkMissedOnDisk(node, event.disk) : null;
+    for (const effect of effects) violation ??= this.checkEffect(node, mirror, effect);
     recordPendingWrites(mirror, effects);
     return violation;
   }
 
-  protected checkAtQuiescence(remaining: readonly NodeId[]): Violation | null {
+  atQuiescence(remaining: readonly NodeId[]): Violation | null {
     const { uniform } = this.options;
     const delivered = new Set<string>();
     for (const [node, member] of this.members) {
@@ -114,18 +113,6 @@ export class ReliableChecker extends BroadcastChecker<ReliableBroadcastState, Re
         const invariant = uniform ? 'uniform-agreement' : 'agreement';
         return { invariant, node, reason: `it never delivered ${name}, which another node delivered` };
       }
-    }
-    return null;
-  }
-
-  private checkEffects(
-    node: NodeId,
-    mirror: NodeDiskModel,
-    effects: readonly Effect<ReliableMessage>[],
-  ): Violation | null {
-    for (const effect of effects) {
-      const violation = this.checkEffect(node, mirror, effect);
-      if (violation !== null) return violation;
     }
     return null;
   }

@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import { readIncarnation } from '../common/broadcast/server.js';
 import {
   nodeIdSchema,
   nonNegativeIntegerSchema,
@@ -11,6 +10,7 @@ import {
   hasSequenceNumber,
   type SequenceNumberSet,
 } from '../common/broadcast/sequence-set.js';
+import { readIncarnation } from '../common/broadcast/server.js';
 import {
   assert,
   type DeliveredBroadcast,

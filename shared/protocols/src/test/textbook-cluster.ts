@@ -37,7 +37,7 @@ export class TextbookCluster extends VirtualCluster<MessageRouter> {
       voters: [...voters],
       servers: [...voters],
       seed: 1,
-      createNetwork: ({ scheduler, deliver }) => new MessageRouter(scheduler, protocol, deliver),
+      createNetwork: (context) => new MessageRouter(context, protocol),
       flushMs: () => 1,
       onTrace: (events) => {
         for (const event of events) checker.add(event);

@@ -11,7 +11,7 @@ import {
 import { equalBytes, type Index, type NodeId } from '@quorate/protocols/core';
 import { encodeCanonical } from '@quorate/protocols/encoding';
 import { checkWritePermission } from './reserved-paths.js';
-import { createFailedCommandResult, KeyValueTree } from './tree.js';
+import { KeyValueTree } from './tree.js';
 
 /** The client and log index of the command being executed. */
 export type CommandOrigin = { readonly client: NodeId; readonly index: Index };
@@ -63,17 +63,21 @@ export class StoreContents {
     const { op, path } = command;
     const { index } = origin;
     const current = this.tree.get(path);
-    if (op !== 'cas' && command.ifVersion !== undefined && command.ifVersion !== current.version) {
-      return createFailedCommandResult(op, path, 'version-mismatch', current);
-    }
+    const fail = (reason: Extract<CommandResult, { ok: false }>['reason']): CommandResult => ({
+      ok: false,
+      op,
+      path,
+      reason,
+      value: current.value,
+      version: current.version,
+    });
+    if (op !== 'cas' && command.ifVersion !== undefined && command.ifVersion !== current.version)
+      return fail('version-mismatch');
     if (op === 'delete') return { ok: true, op, path, existed: this.tree.delete(path), index };
-    if (op === 'cas' && !areEqual(current.value, command.from))
-      return createFailedCommandResult(op, path, 'value-mismatch', current);
+    if (op === 'cas' && !areEqual(current.value, command.from)) return fail('value-mismatch');
     const value = op === 'put' ? command.value : command.to;
     const version = this.tree.put(path, value, origin.client);
-    return typeof version === 'string'
-      ? createFailedCommandResult(op, path, version, current)
-      : { ok: true, op, path, version, index };
+    return typeof version === 'string' ? fail(version) : { ok: true, op, path, version, index };
   }
 }
 

@@ -1,4 +1,4 @@
-import { type CommandResult, type Json, type PathPage, storeLimits } from '@quorate/protocols/commands';
+import { type Json, type PathPage, storeLimits } from '@quorate/protocols/commands';
 import { maxQuotaMembers, type NodeId, utf8Length } from '@quorate/protocols/core';
 import { computeEncodedLength } from '@quorate/protocols/encoding';
 import { isReservedPath } from './reserved-paths.js';
@@ -180,16 +180,6 @@ export class KeyValueTree {
     }
     return at;
   }
-}
-
-/** Builds the result of a command whose condition failed. */
-export function createFailedCommandResult(
-  op: Extract<CommandResult, { ok: false }>['op'],
-  path: string,
-  reason: Extract<CommandResult, { ok: false }>['reason'],
-  { value, version }: KeyValueEntry,
-): CommandResult {
-  return { ok: false, op, path, reason, value, version };
 }
 
 /** A number of key-value entries, and an upper bound on their size in a snapshot. */

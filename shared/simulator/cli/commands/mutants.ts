@@ -1,10 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import path from 'node:path';
-import { Command, Option } from 'commander';
+import { Command } from 'commander';
 import * as v from 'valibot';
 import { type ListedMutant, listMutants } from '../../mutants/index.js';
-import { createIntegerOptionParser } from '../arguments.js';
+import { createWorkersOption } from '../arguments.js';
 import { repositoryRoot } from '../bundle.js';
 import { createSimulate, detectMutant } from '../mutation/runner.js';
 import { loadRoomMutants } from '../room-fuzzer.js';
@@ -23,11 +22,7 @@ export const mutantsCommand = new Command('mutants')
     '[names...]',
     'sets such as raft, detector and room, or mutants such as raft/vote-twice (default: all)',
   )
-  .addOption(
-    new Option('--workers <n>', 'number of threads')
-      .argParser(createIntegerOptionParser(1, 256))
-      .default(availableParallelism(), 'one per core'),
-  )
+  .addOption(createWorkersOption())
   .option('--sample', 'check at most one quickly detected mutant per invariant', false)
   .option('--record', 'save the seeds that detect the mutants, to try them first next time', false)
   .action(async (names: string[], { workers, sample, record }: Options, command: Command) => {

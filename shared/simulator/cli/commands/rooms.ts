@@ -1,8 +1,7 @@
-import { availableParallelism } from 'node:os';
-import { Command, Option } from 'commander';
+import { Command } from 'commander';
 import type { SeedResult } from '../../mutants/index.js';
 import { maxSeed } from '../../src/index.js';
-import { createIntegerOptionParser } from '../arguments.js';
+import { createIntegerOptionParser, createWorkersOption } from '../arguments.js';
 import { bundleForNode } from '../bundle.js';
 import { defaultRoomSteps, roomFuzzerEntry } from '../room-fuzzer.js';
 import { listSeeds, runSeedsOnThreads } from '../seed-pool.js';
@@ -35,11 +34,7 @@ export const roomsCommand = new Command('rooms')
     parseCount,
     defaultRoomSteps,
   )
-  .addOption(
-    new Option('--workers <n>', 'number of threads')
-      .argParser(createIntegerOptionParser(1, 256))
-      .default(availableParallelism(), 'one per core'),
-  )
+  .addOption(createWorkersOption())
   .option('--transcript', 'print a line-by-line transcript', false)
   .action(async (options: Options) => {
     if (!(await fuzzRooms(options))) process.exitCode = 1;

@@ -27,27 +27,18 @@ export class SimulationBatchSummary {
     return this.#count('violated') + this.#count('undecided') === 0;
   }
 
-  add({
-    verdict,
-    invariant,
-    violatedInvariants,
-    steps,
-    acknowledged,
-    batched,
-    virtualMs,
-    changes,
-    checkpoints,
-  }: SeedSimulationReport): void {
+  add(report: SeedSimulationReport): void {
+    const { verdict, invariant, violatedInvariants } = report;
     this.#verdicts.set(verdict, this.#count(verdict) + 1);
     if (verdict === 'beyond-clock-bound' && invariant !== null) this.#stale += 1;
     if (verdict === 'too-many-byzantine' && invariant !== null) this.#countViolations(violatedInvariants);
     this.#seeds += 1;
-    this.#steps += steps;
-    this.#acknowledged += acknowledged;
-    this.#batched += batched;
-    this.#virtualMs += virtualMs;
-    this.#changes += changes;
-    this.#checkpoints += checkpoints;
+    this.#steps += report.steps;
+    this.#acknowledged += report.acknowledged;
+    this.#batched += report.batched;
+    this.#virtualMs += report.virtualMs;
+    this.#changes += report.changes;
+    this.#checkpoints += report.checkpoints;
   }
 
   /** Formats the totals as one line, given the elapsed seconds and the number of threads. */

@@ -53,7 +53,7 @@ describe('the convergence check', () => {
     const cluster = startSeedCluster(simulatedProtocols.pbft, 4, { network });
     const clients = new StoreClients(cluster, idle, seedRandom(1));
     const advance = (ms: number, isDone?: () => boolean): boolean =>
-      cluster.run(cluster.scheduler.nowMs + ms, Number.POSITIVE_INFINITY, isDone);
+      cluster.run(cluster.scheduler.nowMs + ms, isDone);
     const backup = cluster.node('node4');
     const commitAtBackup = (): void => {
       let isAnswered = false;

@@ -58,7 +58,7 @@ function begin(
     isOver = true;
   };
   const stablePeriod = StablePeriod.begin({ ...common, cluster, workload, seed, isLast, ended });
-  const run = (): boolean => cluster.run(400_000, Number.POSITIVE_INFINITY, () => isOver);
+  const run = (): boolean => cluster.run(400_000, () => isOver);
   const cuts = nodes.flatMap((from) =>
     nodes.filter((to) => cluster.network.isCut(from, to)).map((to) => [from, to] as const),
   );
@@ -121,7 +121,7 @@ describe('a stable period, in which a quorum runs without faults to check livene
     const write = encodeOperation({ op: 'put', path: '/a', value: 0 });
     for (let i = 0; i < 40; i++)
       cluster.node('node2').request('propose', write, simulatedRunId, () => undefined);
-    cluster.run(3_000, Number.POSITIVE_INFINITY);
+    cluster.run(3_000);
     cluster.remove(cluster.node('node3'), false);
     let isOver = false;
     StablePeriod.begin({
@@ -139,9 +139,9 @@ describe('a stable period, in which a quorum runs without faults to check livene
     });
     const slow = { ...cluster.network.conditions, delayMinMs: 500, delayMaxMs: 500 };
     cluster.network.conditions = slow;
-    cluster.run(20_000, Number.POSITIVE_INFINITY);
+    cluster.run(20_000);
     cluster.network.conditions = { ...slow, lossChance };
-    cluster.run(150_000, Number.POSITIVE_INFINITY, () => isOver);
+    cluster.run(150_000, () => isOver);
     expect(isOver).toBe(true);
     expect(cluster.violation?.invariant).toBe(invariant);
   });
@@ -171,14 +171,14 @@ describe('a stable period, in which a quorum runs without faults to check livene
       [{ id: 'tune', atMs: 2_000, fault }],
       (seed, maxTunedTimeoutMs, ended) => StablePeriod.begin({ ...common, seed, maxTunedTimeoutMs, ended }),
     );
-    cluster.run(3_000, Number.POSITIVE_INFINITY);
+    cluster.run(3_000);
     const begunMs = cluster.scheduler.nowMs;
     nemesis.startStablePeriod(1);
     const timeouts = setters.map(({ mock }) => mock.lastCall?.[0] ?? 0);
     expect(Math.min(...timeouts)).toBeGreaterThanOrEqual(minTimeoutMs / 1.15);
     expect(Math.max(...timeouts)).toBeLessThanOrEqual(minTimeoutMs * 1.15);
     expect(new Set(timeouts).size).toBe(minTimeoutMs === 0 ? 1 : 3);
-    cluster.run(400_000, Number.POSITIVE_INFINITY);
+    cluster.run(400_000);
     expect(cluster.violation?.invariant).toBe('progress');
     expect((cluster.scheduler.nowMs - begunMs) / 30_000).toBeCloseTo(factor, 1);
   });

@@ -37,7 +37,7 @@ function readWithSlowClock(seed: number, rate: number): 'stale' | 'fresh' {
     });
   };
   const run = (ms: number, done = (): boolean => false): boolean =>
-    cluster.run(cluster.scheduler.nowMs + ms, Number.POSITIVE_INFINITY, done);
+    cluster.run(cluster.scheduler.nowMs + ms, done);
 
   run(5_000, () => cluster.leader !== null);
   const holder = cluster.leader;

@@ -5,8 +5,6 @@ import { failureDetector, parseDetectorOptions } from '@quorate/protocols/detect
 import { listSeeds } from '@quorate/protocols/testing/seeds.js';
 import { isFull } from '@quorate/protocols/testing/suite.js';
 import { describe, expect, it } from 'vitest';
-import { faultKinds } from '../faults/fault-kinds.js';
-import { runSeedSimulation } from '../seeds/run-seed.js';
 import { fixedTimeoutDetector } from '../../testing/detector/fixed-timeout.js';
 import {
   type DetectorUnderTest,
@@ -14,6 +12,8 @@ import {
   measureFailureDetectionTimes,
   measureFalseSuspicions,
 } from '../../testing/detector/measure.js';
+import { faultKinds } from '../faults/fault-kinds.js';
+import { runSeedSimulation } from '../seeds/run-seed.js';
 import { standaloneDetector } from './standalone.js';
 
 const faults = new Set(faultKinds);

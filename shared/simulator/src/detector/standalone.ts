@@ -78,12 +78,8 @@ function check(cluster: SeedCluster): SeedOutcome {
   const isQuiet = (): boolean => cluster.atQuiescence() === null;
   const untilMs = scheduler.nowMs + healingMs(parseDetectorOptions(options.protocolOptions), nodes.length);
   // Messages still in transit when the faults end may disturb the first correct state.
-  while (cluster.run(untilMs, Number.POSITIVE_INFINITY, isQuiet)) {
-    const isDisturbed = cluster.run(
-      scheduler.nowMs + stableForMs,
-      Number.POSITIVE_INFINITY,
-      () => !isQuiet(),
-    );
+  while (cluster.run(untilMs, isQuiet)) {
+    const isDisturbed = cluster.run(scheduler.nowMs + stableForMs, () => !isQuiet());
     if (!isDisturbed) break;
   }
   if (cluster.violationOutcome !== null) return cluster.violationOutcome;

@@ -27,16 +27,15 @@ export const scheduledFaultKinds = [
 ] as const;
 /** Fault kinds that remove a node permanently. A protocol tolerates only a limited number of them. */
 export const permanentFaultKinds = ['lost-disks', 'left-down'] as const;
-/** Fault kinds that make nodes Byzantine for the whole run. */
-export const byzantineFaultKinds = ['byzantine'] as const;
-/** Fault kinds in which a non-voting tab sends malicious commands and frames until the faults end. */
-export const hostileClientFaultKinds = ['hostile-clients'] as const;
+
 export const faultKinds = [
   ...probabilisticFaultKinds,
   ...scheduledFaultKinds,
   ...permanentFaultKinds,
-  ...byzantineFaultKinds,
-  ...hostileClientFaultKinds,
+  // Nodes are Byzantine for the whole run.
+  'byzantine',
+  // A non-voting tab sends malicious commands and frames until the faults end.
+  'hostile-clients',
 ] as const;
 
 export type ProbabilisticFaultKind = (typeof probabilisticFaultKinds)[number];

@@ -22,7 +22,7 @@ function isOdd(command: Uint8Array | null): boolean {
 function attacked(protocol: SimulatedProtocol, seed: number): SeedCluster {
   const cluster = startSeedCluster(protocol, 4, { seed, expectsHostileFrames: true });
   new HostileClient(cluster, protocol, seed);
-  cluster.run(3_000, Number.POSITIVE_INFINITY);
+  cluster.run(3_000);
   return cluster;
 }
 

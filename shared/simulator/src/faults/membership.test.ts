@@ -10,7 +10,7 @@ test('a simulated administrator removes voters one at a time until one is left, 
   const plan = { voters: createSimulatedNodeIds(4), changeEveryMs: 300, transferChance: 0, isStepwise: true };
   const changes = new MembershipChangeDriver(cluster, plan, seedRandom(1));
   const sizes: number[] = [];
-  cluster.run(20_000, Number.POSITIVE_INFINITY, () => {
+  cluster.run(20_000, () => {
     const size = cluster.leader === null ? undefined : cluster.observed(cluster.leader.id)?.voters?.length;
     if (size !== undefined && size !== sizes.at(-1)) sizes.push(size);
     return false;

@@ -77,18 +77,14 @@ export class MembershipChangeDriver {
   private readonly random: RandomState;
   private active = true;
   private isGrowing = false;
-  private succeeded = 0;
+  /** Number of requests that succeeded. */
+  done = 0;
 
   constructor(cluster: SeedCluster, plan: MembershipPlan, random: RandomState) {
     this.cluster = cluster;
     this.plan = plan;
     this.random = random;
     if (plan.changeEveryMs > 0) this.scheduleNext();
-  }
-
-  /** Number of requests that succeeded. */
-  get done(): number {
-    return this.succeeded;
   }
 
   stop(): void {
@@ -100,7 +96,7 @@ export class MembershipChangeDriver {
       if (!this.active) return;
       const node: VirtualNode = pickRandom(this.random, this.cluster.nodes);
       node.control(this.sampleAction(), simulatedRunId, (answer) => {
-        if (answer.ok) this.succeeded += 1;
+        if (answer.ok) this.done += 1;
       });
       this.scheduleNext();
     });

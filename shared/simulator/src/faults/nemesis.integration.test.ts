@@ -43,7 +43,7 @@ function cluster(faults: readonly (readonly [atMs: number, fault: InjectedFault]
     it,
     faults.map(([atMs, fault], i) => ({ id: `fault-${i + 1}`, atMs, fault })),
   );
-  const run = (untilMs: number): void => void it.run(untilMs, Number.POSITIVE_INFINITY);
+  const run = (untilMs: number): void => void it.run(untilMs);
   const of = (node: string, fromMs: number, untilMs: number): Seen[] =>
     seen.filter((one) => one.node === node && one.atMs >= fromMs && one.atMs < untilMs);
   const types = (node: string, fromMs: number, untilMs: number): string[] =>

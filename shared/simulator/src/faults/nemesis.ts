@@ -218,13 +218,13 @@ export class Nemesis {
 
   /**
    * Starts a leadership transfer, if there is a leader. For a protocol that has leases, calls
-   * `#challengeLease` instead.
+   * `challengeLease` instead.
    */
   private transferLeadership({
     to,
     forMs,
   }: Extract<InjectedFault, { readonly type: 'transfer-leadership' }>): void {
-    const { leader, nodes, scheduler } = this.cluster;
+    const { leader, nodes } = this.cluster;
     const next = nodes[(nodes.findIndex(({ id }) => id === to) + 1) % nodes.length];
     const successor = leader?.id === to ? next : this.cluster.node(to);
     if (leader === null || successor === undefined) return;
@@ -233,10 +233,15 @@ export class Nemesis {
     leader.control({ kind: 'transferLeadership', to: successor.id }, simulatedRunId, () => {
       // The invariant checkers verify the outcome.
     });
+    this.awaitNewEpoch(successor, epoch, () => this.cut(this.linksOf(leader), forMs));
+  }
+
+  /** Calls `then` once `node` has passed `epoch`, unless that takes longer than `maxHandOverMs`. */
+  private awaitNewEpoch(node: VirtualNode, epoch: number, then: () => void): void {
+    const { scheduler } = this.cluster;
     const untilMs = scheduler.nowMs + maxHandOverMs;
     const poll = (): void => {
-      const isOver = (this.cluster.observed(successor.id)?.epoch ?? 0) > epoch;
-      if (isOver) this.cut(this.linksOf(leader), forMs);
+      if ((this.cluster.observed(node.id)?.epoch ?? 0) > epoch) then();
       else if (scheduler.nowMs < untilMs) this.later(pollIntervalMs, poll);
     };
     poll();
@@ -247,7 +252,6 @@ export class Nemesis {
    * election, isolates the leader, and restarts the other nodes.
    */
   private challengeLease(leader: VirtualNode, successor: VirtualNode, epoch: number, forMs: number): void {
-    const { nodes, scheduler } = this.cluster;
     this.cut(
       [
         [leader.id, successor.id],
@@ -255,21 +259,15 @@ export class Nemesis {
       ],
       maxHandOverMs,
     );
-    const untilMs = scheduler.nowMs + maxHandOverMs;
     const restartOthers = (): void => {
       this.cut(this.linksOf(leader), forMs);
-      for (const node of nodes) {
+      for (const node of this.cluster.nodes) {
         if (node === leader || node === successor || !node.up) continue;
         this.cluster.crash(node, 0);
         node.start();
       }
     };
-    const poll = (): void => {
-      const hasTried = (this.cluster.observed(successor.id)?.epoch ?? 0) > epoch;
-      if (hasTried) this.later(forMs / restartDelayDivisor, restartOthers);
-      else if (scheduler.nowMs < untilMs) this.later(pollIntervalMs, poll);
-    };
-    poll();
+    this.awaitNewEpoch(successor, epoch, () => this.later(forMs / restartDelayDivisor, restartOthers));
   }
 
   /** Returns all links to and from the node. */

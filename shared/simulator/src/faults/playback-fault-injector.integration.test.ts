@@ -48,7 +48,7 @@ class Cluster {
   run(ms: number, isDone?: () => boolean): void {
     const { scheduler } = this.world;
     scheduler.schedule(ms, () => undefined);
-    this.world.run(scheduler.nowMs + ms, Number.POSITIVE_INFINITY, isDone);
+    this.world.run(scheduler.nowMs + ms, isDone);
     expect(this.world.violation).toBeNull();
   }
 

@@ -292,13 +292,10 @@ function sampleLosses(
   allowed: ReadonlySet<FaultKind>,
 ): ScheduledFault[] {
   const random = seedRandom(seed, 'losses');
-  return gone
-    .map(({ node, how }, i): ScheduledFault & { readonly how: FaultKind } => ({
-      id: `${how}-${i + 1}`,
-      atMs: sampleExponential(random, goneAfterMs),
-      fault: { type: how === 'lost-disks' ? 'lose-disk' : 'leave-down', node },
-      how,
-    }))
-    .filter(({ how }) => allowed.has(how))
-    .map(({ how: _, ...action }) => action);
+  return gone.flatMap(({ node, how }, i): ScheduledFault[] => {
+    // Sample before filtering, so that disabling one kind does not change the other.
+    const atMs = sampleExponential(random, goneAfterMs);
+    const type = how === 'lost-disks' ? 'lose-disk' : 'leave-down';
+    return allowed.has(how) ? [{ id: `${how}-${i + 1}`, atMs, fault: { type, node } }] : [];
+  });
 }

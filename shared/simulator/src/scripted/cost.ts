@@ -85,13 +85,19 @@ export function measureSingleCommandCost(
   nodes: number,
   client: 'leader' | 'other',
 ): CommandCost {
+  const isDecision = simulatedProtocols[protocol].kind === 'decision';
   const costs: CommandCost[] = [];
-  let cluster = openCluster(protocol, nodes, client, 1);
   // A protocol that decides only once needs a new cluster for each command.
-  for (let i = 1; i <= commands; i += 1) {
-    costs.push(cluster.run());
-    if (simulatedProtocols[protocol].kind === 'decision')
-      cluster = openCluster(protocol, nodes, client, i + 1);
+  for (let seed = 1; costs.length < commands; seed += 1) {
+    const { cluster, ids } = openCostMeasurementCluster(protocol, nodes, seed);
+    const at = ids[client === 'leader' ? 0 : 1];
+    assert(at !== undefined, 'a cluster has more than one node');
+    if (isDecision) costs.push(costOf(cluster, at, 'propose'));
+    else {
+      // Leave out the first command, for which the client may have to find the leader.
+      costOf(cluster, at, 'put');
+      while (costs.length < commands) costs.push(costOf(cluster, at, 'put'));
+    }
   }
   const median = (of: (cost: CommandCost) => number): number =>
     costs.map(of).sort((a, b) => a - b)[(commands - 1) / 2] ?? Number.NaN;
@@ -102,21 +108,6 @@ export function measureSingleCommandCost(
     messagesAfter: median(({ messagesAfter }) => messagesAfter),
     writes: median(({ writes }) => writes),
   };
-}
-
-function openCluster(
-  protocol: ProtocolName,
-  nodes: number,
-  client: 'leader' | 'other',
-  seed: number,
-): { readonly run: () => CommandCost } {
-  const { cluster, ids } = openCostMeasurementCluster(protocol, nodes, seed);
-  const at = ids[client === 'leader' ? 0 : 1];
-  assert(at !== undefined, 'a cluster has more than one node');
-  if (simulatedProtocols[protocol].kind === 'decision') return { run: () => costOf(cluster, at, 'propose') };
-  // Leave out the first command, for which the client may have to find the leader.
-  costOf(cluster, at, 'put');
-  return { run: () => costOf(cluster, at, 'put') };
 }
 
 function costOf(cluster: ScriptedCluster, client: NodeId, what: 'put' | 'propose'): CommandCost {

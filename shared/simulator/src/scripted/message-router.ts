@@ -1,7 +1,7 @@
 import type { AnyProtocol, MessageDisplayInfo, NodeId } from '@quorate/protocols/core';
 import type { Scheduler } from '@quorate/runtime/util';
 import { decodeFrame, type Frame } from '@quorate/runtime/wire';
-import type { ClusterNetwork } from '../cluster/virtual-cluster.js';
+import type { ClusterNetwork, NetworkContext } from '../cluster/virtual-cluster.js';
 
 /** Transit time of every message in ms. Constant, so that transcript times are easy to read. */
 const transitMs = 1;
@@ -43,11 +43,7 @@ export class MessageRouter implements ClusterNetwork {
   private held: RoutedMessage[] = [];
   private transitCount = 0;
 
-  constructor(
-    scheduler: Scheduler,
-    protocol: AnyProtocol,
-    deliver: (from: NodeId, to: NodeId, frame: Uint8Array) => void,
-  ) {
+  constructor({ scheduler, deliver }: NetworkContext, protocol: AnyProtocol) {
     this.scheduler = scheduler;
     this.protocol = protocol;
     this.deliver = deliver;

@@ -94,7 +94,7 @@ export class ScriptedCluster {
       nodes: this.ids,
       voters: this.ids,
       seed,
-      createNetwork: ({ scheduler, deliver }) => new MessageRouter(scheduler, protocol, deliver),
+      createNetwork: (context) => new MessageRouter(context, protocol),
       flushMs: (_random, node) => this.writeMs.get(node) ?? defaultWriteMs,
       // A script may slow a clock in order to show a stale read.
       allowsStaleReads: true,

@@ -62,12 +62,12 @@ it('repeats the same execution from a checkpoint that was taken during a backlog
   const cluster = startSeedCluster(protocolNamed('raft'), 3);
   const load = { ...sampleFaultAndLoadPlan(1, new Set()), clients: 0, readers: 0, hasBacklogs: true };
   const workload = new LogWorkload(cluster, load, seedRandom(1));
-  cluster.run(60_000, Number.POSITIVE_INFINITY, () => workload.operations > 0);
+  cluster.run(60_000, () => workload.operations > 0);
   const untilMs = cluster.scheduler.nowMs + 2_000;
   const acknowledged = workload.acknowledged;
   const checkpoint = new Checkpoint([cluster, workload]);
   const runAhead = (): string => {
-    cluster.run(untilMs, Number.POSITIVE_INFINITY);
+    cluster.run(untilMs);
     return cluster.hash.digest();
   };
   const expected = runAhead();

@@ -24,16 +24,16 @@ test.each(listProtocolNames('log').filter((name) => (isFull ? name !== 'pbft' : 
         answered += 1;
         if (answered < commands) put();
       });
-    cluster.run(1_000, Number.POSITIVE_INFINITY);
+    cluster.run(1_000);
     put();
-    cluster.run(60_000, Number.POSITIVE_INFINITY);
+    cluster.run(60_000);
     expect(cluster.violation).toBeNull();
     expect(answered).toBe(commands);
     for (const node of cluster.nodes) {
       const areas: DiskAreaContents[] = [];
       node.crash();
       node.disk.open(`${simulatedRunId}/server`, (_error, area) => areas.push(area));
-      cluster.run(61_000, Number.POSITIVE_INFINITY);
+      cluster.run(61_000);
       const kept = areas[0]?.log.length ?? 0;
       expect(kept).toBeGreaterThan(0);
       // Up to 16 MiB since the last snapshot, plus 4 MiB of trailing entries.

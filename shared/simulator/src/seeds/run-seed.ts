@@ -161,12 +161,15 @@ function runWithRewinds(
   steps: number,
 ): number {
   const random = seedRandom(seed, 'checkpoints');
-  const someMoreSteps = (): number => Math.min(steps, cluster.steps + nextInt(random, 1, steps / 4));
+  const runSomeSteps = (): void => {
+    const lastStep = Math.min(steps, cluster.steps + nextInt(random, 1, steps / 4));
+    cluster.run(untilMs, () => cluster.steps >= lastStep);
+  };
   let count = 0;
   for (; count < rewindsPerRun && cluster.steps < steps; count++) {
-    cluster.run(untilMs, someMoreSteps());
+    runSomeSteps();
     const checkpoint = new Checkpoint(state);
-    cluster.run(untilMs, someMoreSteps());
+    runSomeSteps();
     checkpoint.restore();
   }
   return count;
@@ -199,7 +202,7 @@ function runOnce(options: SeedSimulationOptions, rewoundTrace: string[] | null):
   const untilMs = Math.min(options.untilMs ?? maxFaultPhaseMs, maxFaultPhaseMs);
   const state = [run, workload, pipelining, hostile, nemesis, changes, rewoundTrace];
   const checkpoints = rewoundTrace === null ? 0 : runWithRewinds(cluster, state, seed, untilMs, steps);
-  cluster.run(untilMs, steps);
+  cluster.run(untilMs, () => cluster.steps >= steps);
   const faultyMs = cluster.scheduler.nowMs;
   for (const activity of [workload, pipelining, changes, hostile]) activity?.stop();
   awaitStablePeriod(cluster, nemesis);
@@ -209,7 +212,7 @@ function runOnce(options: SeedSimulationOptions, rewoundTrace: string[] | null):
   nemesis.stop();
   const goneCount = cluster.nodes.length - cluster.remaining.length;
   const hasViolation = options.byzantineNodes === 'beyond' && cluster.violation !== null;
-  if (hasViolation) cluster.run(cluster.scheduler.nowMs + divergenceWaitMs, Number.POSITIVE_INFINITY);
+  if (hasViolation) cluster.run(cluster.scheduler.nowMs + divergenceWaitMs);
   const checked = (hasViolation ? cluster.violationOutcome : null) ?? workload.check(budget, nemesis.done);
   const exceedsBound = exceedsByzantineBound(protocol, run.initialVoters, byzantineNodes, goneCount);
   const outcome: SeedOutcome = exceedsBound ? { ...checked, verdict: 'too-many-byzantine' } : checked;
@@ -282,7 +285,7 @@ function sampleRun(options: SeedSimulationOptions) {
     expectsHostileFrames: isHostile,
     stopOnInvariants: options.byzantineNodes === 'beyond' ? disagreementInvariants : null,
   });
-  const sampledRun = {
+  return {
     cluster,
     protocolOptions,
     initialVoters,
@@ -291,8 +294,10 @@ function sampleRun(options: SeedSimulationOptions) {
     sampled,
     byzantineNodes,
     membership,
+    load,
+    isHostile,
+    diskLatencyMaxMs,
   };
-  return { ...sampledRun, load, isHostile, diskLatencyMaxMs };
 }
 
 function selectProtocolOptions({ protocol, protocolOptions, nodes, seed }: SeedSimulationOptions): unknown {
@@ -366,7 +371,7 @@ function endsWithStablePeriod({ protocol, seed, faults }: SeedSimulationOptions)
 }
 
 function awaitStablePeriod(cluster: SeedCluster, nemesis: Nemesis): void {
-  cluster.run(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, () => !nemesis.isStable);
+  cluster.run(Number.POSITIVE_INFINITY, () => !nemesis.isStable);
 }
 
 function selectByzantineNodes(

@@ -200,14 +200,11 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
     this.log('nemesis', `stable period for ${members.join(', ')}; cut links: ${links}`);
   }
 
-  /**
-   * Runs until `untilMs` of virtual time, `maxSteps` steps, a violation, or `done` returns true. Returns
-   * whether `done` did.
-   */
-  run(untilMs: number, maxSteps: number, done: () => boolean = () => false): boolean {
+  /** Runs until `untilMs` of virtual time, a violation, or `done` returns true. Returns whether `done` did. */
+  run(untilMs: number, done: () => boolean = () => false): boolean {
     const { stopOnInvariants } = this.seedOptions;
     const endsRun = ({ invariant }: Violation): boolean => stopOnInvariants?.has(invariant) ?? true;
-    const isOver = (): boolean => this.steps >= maxSteps || this.monitor.violations.some(endsRun);
+    const isOver = (): boolean => this.monitor.violations.some(endsRun);
     return this.runUntil(untilMs, () => isOver() || done()) && !isOver();
   }
 
@@ -278,7 +275,8 @@ export class SeedCluster extends VirtualCluster<VirtualNetwork> {
     if (violation === this.violation) this.log(node, `violates ${invariant}: ${reason}`);
   }
 
-  private log(who: string, text: string): void {
+  /** Adds a line to the transcript, if there is one. */
+  log(who: string, text: string): void {
     this.transcript?.add(this.scheduler.nowMs, who, text);
   }
 }

@@ -1,7 +1,6 @@
 import { nextBoolean, nextInt, pickRandom, type RandomState, type Violation } from '@quorate/protocols/core';
 import { encodeValue } from '@quorate/protocols/encoding';
 import type { VirtualNode } from '../cluster/node.js';
-import type { ScheduledFault } from '../faults/actions.js';
 import { type FaultBudget, getLivenessExpectation } from '../faults/budget.js';
 import { sampleExponential } from '../faults/sampling.js';
 import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
@@ -39,8 +38,8 @@ export class BroadcastOrProposeWorkload implements Workload {
    */
   private readonly submitsOnce: boolean;
   private active = true;
-  private submitted = 0;
-  private accepted = 0;
+  operations = 0;
+  acknowledged = 0;
 
   /** Creates the workload, whose simulated users start submitting at `fromMs`. */
   constructor(
@@ -57,14 +56,6 @@ export class BroadcastOrProposeWorkload implements Workload {
     for (let client = 0; client < load.clients; client++) this.scheduleNext(client, fromMs);
   }
 
-  get operations(): number {
-    return this.submitted;
-  }
-
-  get acknowledged(): number {
-    return this.accepted;
-  }
-
   probe(node: VirtualNode, isWanted: () => boolean, answered: () => void): void {
     this.submitUntilAnswered(node, answered, isWanted);
   }
@@ -77,7 +68,7 @@ export class BroadcastOrProposeWorkload implements Workload {
    * Checks liveness after the faults have ended. It submits a few more rounds of broadcasts or proposals, and
    * each round must complete.
    */
-  check(budget: FaultBudget, _done: readonly ScheduledFault[]): SeedOutcome {
+  check(budget: FaultBudget): SeedOutcome {
     const cluster = this.cluster;
     const { remaining } = cluster;
     const expected = getLivenessExpectation(budget, cluster.nodes.length - remaining.length);
@@ -149,12 +140,12 @@ export class BroadcastOrProposeWorkload implements Workload {
     const untilMs = cluster.scheduler.nowMs + forMs;
     // Advance time even if no event is due.
     cluster.scheduler.schedule(forMs, () => undefined);
-    cluster.run(untilMs, Number.POSITIVE_INFINITY);
+    cluster.run(untilMs);
   }
 
   private scheduleNext(client: number, fromMs = 0): void {
     this.cluster.scheduler.schedule(fromMs + sampleExponential(this.random, this.load.thinkMs), () => {
-      if (!this.active || (this.isDecision && this.accepted > 0)) return;
+      if (!this.active || (this.isDecision && this.acknowledged > 0)) return;
       const node = this.nodeOf(client);
       if (node === null) return this.scheduleNext(client);
       this.broadcast(node, () => undefined);
@@ -179,21 +170,17 @@ export class BroadcastOrProposeWorkload implements Workload {
   }
 
   private broadcast(node: VirtualNode, done: (ok: boolean) => void): void {
-    this.submitted += 1;
-    const number = this.submitted;
+    this.operations += 1;
+    const number = this.operations;
     const payload = encodeValue(`m${number}${'.'.repeat(nextInt(this.random, 0, maxPaddingBytes))}`);
-    this.log(node, `asks to ${this.isDecision ? 'propose' : 'broadcast'} m${number}`);
+    this.cluster.log(`${node.id}/user`, `asks to ${this.isDecision ? 'propose' : 'broadcast'} m${number}`);
     node.request('propose', payload, simulatedRunId, (answer) => {
-      if (answer.ok) this.accepted += 1;
-      this.log(
-        node,
+      if (answer.ok) this.acknowledged += 1;
+      this.cluster.log(
+        `${node.id}/user`,
         `m${number} is ${answer.ok ? (this.isDecision ? 'answered' : 'accepted') : `refused: ${answer.error}`}`,
       );
       done(answer.ok);
     });
-  }
-
-  private log(node: VirtualNode, text: string): void {
-    this.cluster.transcript?.add(this.cluster.scheduler.nowMs, `${node.id}/user`, text);
   }
 }

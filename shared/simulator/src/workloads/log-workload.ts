@@ -98,11 +98,7 @@ export class LogWorkload implements Workload {
    */
   private awaitLiveness(): Violation | null {
     const cluster = this.cluster;
-    cluster.run(
-      cluster.scheduler.nowMs + healingMs,
-      Number.POSITIVE_INFINITY,
-      () => cluster.atQuiescence() === null,
-    );
+    cluster.run(cluster.scheduler.nowMs + healingMs, () => cluster.atQuiescence() === null);
     return cluster.atQuiescence() ?? this.awaitConvergence();
   }
 
@@ -115,7 +111,7 @@ export class LogWorkload implements Workload {
     const untilMs = cluster.scheduler.nowMs + convergenceMs;
     let lagging = cluster.findLaggingServer();
     for (let atMs = cluster.scheduler.nowMs; lagging !== null && atMs < untilMs; atMs += convergencePollMs) {
-      cluster.run(atMs + convergencePollMs, Number.POSITIVE_INFINITY);
+      cluster.run(atMs + convergencePollMs);
       lagging = cluster.findLaggingServer();
     }
     return lagging;
@@ -164,7 +160,7 @@ export class LogWorkload implements Workload {
       });
     }
     const forMs = expected === 'progress' ? healingMs : watchingMs;
-    cluster.run(cluster.scheduler.nowMs + forMs, Number.POSITIVE_INFINITY, () => readBack);
+    cluster.run(cluster.scheduler.nowMs + forMs, () => readBack);
     return { answered, readBack };
   }
 }

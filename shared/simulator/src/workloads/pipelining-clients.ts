@@ -76,9 +76,9 @@ export class PipeliningClients {
       ? ({ op: 'get', path: fifoPath } as const)
       : ({ op: 'put', path: fifoPath, value: [id, padding] } as const);
     const what = `${command.op} ${fifoPath} (request ${id})`;
-    this.log(node, `invoke of ${what}`);
+    this.cluster.log(`${node.id}/user`, `invoke of ${what}`);
     const onAnswer = (answer: RequestResult): void => {
-      this.log(node, `${answer.ok ? 'ok' : answer.error} of ${what}`);
+      this.cluster.log(`${node.id}/user`, `${answer.ok ? 'ok' : answer.error} of ${what}`);
       const result = answer.ok ? decodeResultOrNull(answer.result) : null;
       if (result !== null) this.checker.onResult(id, result.op === 'get' ? result.version : null);
       this.finish(client);
@@ -90,9 +90,5 @@ export class PipeliningClients {
   private finish(client: Client): void {
     client.unanswered -= 1;
     if (client.unanswered === 0) this.scheduleBurst(client);
-  }
-
-  private log(node: VirtualNode, text: string): void {
-    this.cluster.transcript?.add(this.cluster.scheduler.nowMs, `${node.id}/user`, text);
   }
 }

@@ -6,7 +6,7 @@ import {
   decodeResult,
   isReadCommand,
 } from '@quorate/protocols/commands';
-import { nextBoolean, nextInt, pickRandom, type RandomState } from '@quorate/protocols/core';
+import { evictOldest, nextBoolean, nextInt, pickRandom, type RandomState } from '@quorate/protocols/core';
 import { WireError } from '@quorate/protocols/encoding';
 import type { RequestHints, RequestResult } from '@quorate/runtime';
 import { encodeOperation } from '@quorate/runtime/store';
@@ -50,7 +50,8 @@ export class StoreClients {
   /** The unfinished backlogs. A checkpoint would not save a count that only a closure refers to. */
   private readonly backlogs = new Set<{ waiting: number }>();
   private nextValue = 1;
-  private acknowledgedWrites = 0;
+  /** Number of writes that were answered. */
+  acknowledged = 0;
   private lastAcknowledgedIndex = 0;
   /** Number of answered writes that shared a log entry with the previous one. */
   batched = 0;
@@ -61,11 +62,6 @@ export class StoreClients {
     this.random = random;
     for (let client = 0; client < plan.clients + plan.readers; client++) this.scheduleNext(client);
     if (plan.hasBacklogs) this.scheduleBacklog();
-  }
-
-  /** Number of writes that were answered. */
-  get acknowledged(): number {
-    return this.acknowledgedWrites;
   }
 
   stop(): void {
@@ -238,7 +234,8 @@ export class StoreClients {
     const written =
       command.op === 'put' ? command.value : command.op === 'cas' ? [command.from, command.to] : null;
     const line = (type: HistoryLine['type'], value: HistoryLine['value']): void => {
-      if (this.cluster.transcript !== null) this.log(node, `${type} of ${what}: ${JSON.stringify(value)}`);
+      if (this.cluster.transcript !== null)
+        this.cluster.log(`${node.id}/user`, `${type} of ${what}: ${JSON.stringify(value)}`);
       this.lines.push({
         op,
         process: node.id,
@@ -284,7 +281,7 @@ export class StoreClients {
   }
 
   private countAcknowledged(index: number): void {
-    this.acknowledgedWrites += 1;
+    this.acknowledged += 1;
     if (index === this.lastAcknowledgedIndex) this.batched += 1;
     this.lastAcknowledgedIndex = index;
   }
@@ -292,14 +289,7 @@ export class StoreClients {
   private noteChanged(path: string): void {
     this.changed.delete(path);
     this.changed.add(path);
-    for (const oldest of this.changed) {
-      if (this.changed.size <= maxReadBackPaths) return;
-      this.changed.delete(oldest);
-    }
-  }
-
-  private log(node: VirtualNode, text: string): void {
-    this.cluster.transcript?.add(this.cluster.scheduler.nowMs, `${node.id}/user`, text);
+    evictOldest(this.changed, maxReadBackPaths);
   }
 }
 

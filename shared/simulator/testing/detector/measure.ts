@@ -8,10 +8,10 @@ import {
 } from '@quorate/protocols/core';
 import { perfectNetwork } from '../../src/cluster/network.js';
 import type { VirtualNode } from '../../src/cluster/node.js';
+import { standaloneDetector } from '../../src/detector/standalone.js';
 import { sampleUniform } from '../../src/faults/sampling.js';
 import { createSimulatedNodeIds, SeedCluster } from '../../src/seeds/seed-cluster.js';
 import type { SimulatedProtocol } from '../../src/verification.js';
-import { standaloneDetector } from '../../src/detector/standalone.js';
 
 /** A failure detector to be measured, with its options. */
 export type DetectorUnderTest = {
@@ -176,7 +176,7 @@ function withProcess(
 }
 
 function advance(cluster: SeedCluster, forMs: number): void {
-  cluster.run(cluster.scheduler.nowMs + forMs, Number.POSITIVE_INFINITY);
+  cluster.run(cluster.scheduler.nowMs + forMs);
 }
 
 function lastOf({ nodes }: SeedCluster): VirtualNode {

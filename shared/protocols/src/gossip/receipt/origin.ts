@@ -1,5 +1,5 @@
-import { readIncarnation, writeIncarnation } from '../../common/broadcast/server.js';
 import { encodeBroadcastReply } from '../../common/broadcast/reply.js';
+import { readIncarnation, writeIncarnation } from '../../common/broadcast/server.js';
 import type { DiskContents, RequestId, WriteId } from '../../core/index.js';
 import { maxWaitingBroadcasts } from '../limits.js';
 import type { BroadcastMessage } from '../messages.js';

@@ -167,7 +167,7 @@ describe('FIFO client order', () => {
       network: { ...perfectNetwork, lossChance: 0.1, duplicateChance: 0.1, straggleChance: 0.1 },
     });
     new PipeliningClients(cluster, seedRandom(1));
-    cluster.run(5_000, Number.POSITIVE_INFINITY);
+    cluster.run(5_000);
     expect(cluster.violation).toBeNull();
     expect(cluster.observed('node1')?.appliedIndex).toBeGreaterThan(20);
   });

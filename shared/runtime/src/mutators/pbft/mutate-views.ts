@@ -23,8 +23,8 @@ export function rememberMessageForFakeViewChange(
   message: PbftMessage,
   { self, savedMessages }: MutationContext<PbftMessage>,
 ): void {
-  const keep = (key: string, kind: PbftMessage): void => {
-    savedMessages.set(key, kind);
+  const keep = (key: string, saved: PbftMessage): void => {
+    savedMessages.set(key, saved);
     // The limit also covers entries that other code stores in this map.
     evictOldest(savedMessages, maxRememberedMessages);
   };

@@ -215,15 +215,11 @@ export class Inbox<Item> {
 
   private scheduleWake(from: NodeId, dueMs: number): void {
     this.wakeTimers.get(from)?.();
-    this.wakeTimers.set(
-      from,
-      this.clock.schedule(dueMs - this.clock.nowMs(), () => this.onWake(from)),
-    );
-  }
-
-  private onWake(from: NodeId): void {
-    this.wakeTimers.delete(from);
-    this.drain(from);
+    const cancel = this.clock.schedule(dueMs - this.clock.nowMs(), () => {
+      this.wakeTimers.delete(from);
+      this.drain(from);
+    });
+    this.wakeTimers.set(from, cancel);
   }
 }
 

@@ -1,5 +1,5 @@
 import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex } from '@noble/hashes/utils.js';
+import { bytesToHex, concatBytes } from '@noble/hashes/utils.js';
 import type { NodeId } from '@quorate/protocols/core';
 import type { Frame } from '../../wire/index.js';
 import {
@@ -170,7 +170,7 @@ export class SnapshotReceiver {
     receiving.received += frame.data.length;
     const ack = this.ack(frame, receiving.received, true);
     if (receiving.received < total) return { ack, whole: null };
-    const data = concat(receiving.chunks, total);
+    const data = concatBytes(...receiving.chunks);
     receiving.chunks = [];
     receiving.isWaiting = true;
     return { ack, whole: { announcement: receiving.announcement, data } };
@@ -230,16 +230,6 @@ export class SnapshotReceiver {
 
 function isIncomplete({ received, total }: IncomingTransfer): boolean {
   return received < total;
-}
-
-function concat(chunks: readonly Uint8Array[], total: number): Uint8Array {
-  const data = new Uint8Array(total);
-  let offset = 0;
-  for (const chunk of chunks) {
-    data.set(chunk, offset);
-    offset += chunk.length;
-  }
-  return data;
 }
 
 /** Returns the SHA-256 hash of a snapshot in hexadecimal, for protocols that certify snapshots. */
