@@ -12,7 +12,7 @@ import type { DocumentChange } from '../../src/room/changes/changes.js';
 import { type ControlMessage, encodeControlMessage } from '../../src/room/control-plane/messages.js';
 import type { RemoteCommand } from '../../src/room/control-plane/remote-command.js';
 import { stopRuns } from '../../src/room/document/document.js';
-import { lowestRank, signGroupDocument } from '../../src/room/document/group-document.js';
+import { lowestRank, rankFields, signGroupDocument } from '../../src/room/document/group-document.js';
 import { getGeneration } from '../../src/room/document/group-generation.js';
 import { listGroupTabs } from '../simulated-room/groups.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../simulated-room/simulated-room.js';
@@ -335,10 +335,13 @@ function listAttacks(
     ...changes.map((change) => ({ type: 'change' as const, change })),
   ];
   const messages = commands.map((command): ControlMessage => ({ type: 'command', id: 1_000_000, command }));
-  const version = nextBoolean(random, 0.5) ? maxCounter : document.version + 1;
+  const isExhausting = nextBoolean(random, 0.5);
+  const version = isExhausting ? maxCounter : document.version + 1;
+  const rank = { ...lowestRank };
+  if (isExhausting) for (const field of rankFields) rank[field] = maxCounter;
   signGroupDocument(
     attacker.signer,
-    { ...key, ...lowestRank, authors: [] },
+    { ...key, ...rank, authors: [] },
     { ...document, version, runs: stopRuns(document.runs) },
     (signed) => {
       const message = {
