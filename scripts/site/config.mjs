@@ -70,6 +70,8 @@ export default {
     html: false,
     linkify: false,
     anchor: { slugify: getAnchor },
+    // Simulation scripts have no grammar, which would otherwise cause a warning for each one.
+    languageAlias: { sim: 'text' },
     theme: { light: 'github-light-high-contrast', dark: 'github-dark-default' },
   },
   locales: {
