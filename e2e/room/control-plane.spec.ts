@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { createObserverIdentity } from '../../client/src/node/index.js';
-import { createSigner } from '../../client/src/room/browser/page.js';
+import { createSigner } from '../../client/src/room/browser/signatures.js';
 import { createRoomDocument, type RoomDocument } from '../../client/src/room/document/document.js';
 import { signFirstDocumentVersion } from '../../client/src/room/document/sign-document.js';
 import type { SignedDocument, Signer } from '../../client/src/room/document/signed.js';

@@ -13,7 +13,7 @@ import { SignalingClient } from '../net/index.js';
 import { createObserverIdentity } from '../node/index.js';
 import { loadPreference, savePreference } from '../preferences.js';
 import { signTicket } from '../room/admission/issue-ticket.js';
-import { createNodeIdOwnershipProver, createSigner } from '../room/browser/page.js';
+import { createNodeIdOwnershipProver, createSigner } from '../room/browser/signatures.js';
 import { createRoomDocument } from '../room/document/document.js';
 import { getAppElement } from '../ui/mount-page.js';
 import { parseRoute, type Route, setCurrentFolder } from '../ui/platform/routes.js';

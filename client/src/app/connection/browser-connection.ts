@@ -15,7 +15,7 @@ import {
   type NodeFailure,
   type UnclaimedIdentity,
 } from '../../node/index.js';
-import { createSigner } from '../../room/browser/page.js';
+import { createSigner } from '../../room/browser/signatures.js';
 import {
   type Admission,
   checkDisplayName,

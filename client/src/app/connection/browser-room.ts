@@ -12,7 +12,8 @@ import {
   type NodeListener,
   type UnclaimedIdentity,
 } from '../../node/index.js';
-import { browserPageEnvironment, createMeshIdentityProvider, createSigner } from '../../room/browser/page.js';
+import { browserPageEnvironment } from '../../room/browser/page.js';
+import { createMeshIdentityProvider, createSigner } from '../../room/browser/signatures.js';
 import { Room } from '../../room/index.js';
 import type { RoomOptions } from '../../room/room-options.js';
 import { describeBrowser } from './browser-name.js';

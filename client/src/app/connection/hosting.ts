@@ -13,7 +13,7 @@ import { maxGroupMembers } from '../../api/seating.js';
 import { type SignalingClient, SignalingError } from '../../net/index.js';
 import { createObserverIdentity, type UnclaimedIdentity } from '../../node/index.js';
 import { signTicket } from '../../room/admission/issue-ticket.js';
-import { createNodeIdOwnershipProver, createSigner } from '../../room/browser/page.js';
+import { createNodeIdOwnershipProver, createSigner } from '../../room/browser/signatures.js';
 import type { RoomDocument } from '../../room/document/document.js';
 import { signFirstDocumentVersion } from '../../room/document/sign-document.js';
 import type { RoomDocumentVersion } from '../../room/document/signed.js';

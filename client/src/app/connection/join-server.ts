@@ -1,7 +1,7 @@
 import type { Credentials, RoomPolicy, Ticket } from '@quorate/runtime/wire';
 import { QuorateError } from '../../api/error.js';
 import { type SignalingClient, SignalingError, transientErrorCodes } from '../../net/index.js';
-import { createNodeIdOwnershipProver, verifySignatureWithCallback } from '../../room/browser/page.js';
+import { createNodeIdOwnershipProver, verifySignatureWithCallback } from '../../room/browser/signatures.js';
 import { Admission, verifyPolicy } from '../../room/index.js';
 import type { JoinObstacle } from '../../workbench/stores/connection.js';
 import type { LocalMember } from './browser-room.js';

@@ -30,7 +30,7 @@ vi.mock('../../browser/database.js', () => {
     },
   };
 });
-vi.mock('../../room/browser/page.js', async () => ({
+vi.mock('../../room/browser/signatures.js', async () => ({
   verifySignatureWithCallback: (await import('../../../testing/room/fixtures.js')).verifyFakeSignature,
 }));
 

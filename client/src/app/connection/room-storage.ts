@@ -3,7 +3,7 @@ import { type Ticket, TicketSchema } from '@quorate/runtime/wire';
 import type { DBSchema, IDBPDatabase, IDBPObjectStore } from 'idb';
 import * as v from 'valibot';
 import { Database } from '../../browser/database.js';
-import { verifySignatureWithCallback } from '../../room/browser/page.js';
+import { verifySignatureWithCallback } from '../../room/browser/signatures.js';
 import {
   ByzantineRecordsSchema,
   compareDocumentVersions,

@@ -1,7 +1,8 @@
 import { QuorateError } from '../../api/error.js';
 import { SignalingClient } from '../../net/browser/signaling.js';
 import { claimIdentity, createIdentity, type IdentityClaim } from '../../node/index.js';
-import { browserPageEnvironment, createSigner } from '../../room/browser/page.js';
+import { browserPageEnvironment } from '../../room/browser/page.js';
+import { createSigner } from '../../room/browser/signatures.js';
 import { getHostFingerprint, promisify, type Room, type SpareLaunch, spareNames } from '../../room/index.js';
 import { createBrowserRoom, getIdentityScope, type LocalMember, memberFromClaim } from './browser-room.js';
 import { joinServer } from './join-server.js';

@@ -13,7 +13,7 @@ import {
   createMessageStep,
   outOfOrderDisabledReason,
   stepMessage,
-} from '../../workbench/inspector/node-actions.js';
+} from '../../workbench/inspector/actions.js';
 import { type PlaygroundState, useFocusAfterRemount, usePlayground } from './context.js';
 
 /** Number of recent user actions that the menu lists. Choosing one replays the simulation without it. */

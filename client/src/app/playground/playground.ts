@@ -12,7 +12,7 @@ import {
   convertTimelinePositionToTime,
   convertTimeToTimelinePosition,
 } from '../../cluster/state/timeline/timeline-position.js';
-import { reduceWholeTrace } from '../../cluster/state/view-state/reduce-runs.js';
+import { reduceWholeTrace } from '../../cluster/state/view-state/whole-trace.js';
 import { browserScheduler } from '../../net/index.js';
 import { getProtocolView } from '../../protocols/registry.js';
 import { formatRoute, type RouteParams } from '../../ui/platform/routes.js';

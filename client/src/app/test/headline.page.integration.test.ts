@@ -7,7 +7,7 @@ import { createPartitionFaults } from '../../cluster/state/faults/partition-faul
 import { performAction } from '../../workbench/actions/action.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getTimelineEventLabel } from '../../workbench/headline/Timeline.js';
-import { changeLink, cutOrRestoreLinks } from '../../workbench/inspector/node-actions.js';
+import { changeLink, cutOrRestoreLinks } from '../../workbench/inspector/actions.js';
 import { getClusterMembers } from '../../workbench/members.js';
 import { createStores } from '../../workbench/stores/index.js';
 

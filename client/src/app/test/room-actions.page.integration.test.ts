@@ -21,7 +21,7 @@ import {
   partitionNodes,
   skewClock,
   submitCommandVia,
-} from '../../workbench/inspector/node-actions.js';
+} from '../../workbench/inspector/actions.js';
 import { getClusterMembers } from '../../workbench/members.js';
 import { getChosenOptions } from '../../workbench/setup/run-choices.js';
 import type { Stores } from '../../workbench/stores/index.js';

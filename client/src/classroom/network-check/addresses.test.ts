@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { type FirewallRule, listRequiredFirewallRules, resolveNetworkCheckAddresses } from './addresses.js';
+import { resolveNetworkCheckAddresses } from './addresses.js';
+import { type FirewallRule, listRequiredFirewallRules } from './firewall-rules.js';
 
 const lan = ['http://192.168.1.20:3000', 'http://10.8.0.2:3000'];
 const lines = (rules: readonly FirewallRule[]) =>

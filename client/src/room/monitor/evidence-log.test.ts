@@ -10,7 +10,7 @@ import { encodeStatement } from '@quorate/runtime/evidence';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { deriveNodeId, generateKeys, type StoredKeys, signWithKeys } from '../../node/keys/index.js';
-import { verifySignatureWithCallback } from '../browser/page.js';
+import { verifySignatureWithCallback } from '../browser/signatures.js';
 import { EvidenceLog } from './evidence-log.js';
 
 const room = 'maple-otter-42';

@@ -8,7 +8,7 @@ import { redact } from '../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { Slot } from '../feature.js';
 import { findWaitingCommand } from '../headline/own-command.js';
-import { crashOrRestart, cutOrRestoreLinks } from '../inspector/node-actions.js';
+import { crashOrRestart, cutOrRestoreLinks } from '../inspector/actions.js';
 import { useClusterMembers } from '../members.js';
 import { StartingMembers } from '../picture/use-picture.js';
 import { useStores } from '../stores/index.js';

@@ -15,7 +15,7 @@ import {
   skewClock,
   submitCommandVia,
   submitValueVia,
-} from '../inspector/node-actions.js';
+} from '../inspector/actions.js';
 import { useStores } from '../stores/index.js';
 import { canActAsAnyNode, getPresets } from '../stores/room.js';
 import { ValueLabel } from './ActionBar.js';

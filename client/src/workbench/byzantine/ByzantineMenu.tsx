@@ -6,7 +6,7 @@ import type { Member } from '../../cluster/state/membership/member.js';
 import { Menu, Submenu } from '../../ui/Menu.js';
 import { ActionButton } from '../actions/action.js';
 import { actionText } from '../actions/action.text.js';
-import { crashOrRestart } from '../inspector/node-actions.js';
+import { crashOrRestart } from '../inspector/actions.js';
 import { useClusterMembers } from '../members.js';
 import { useStores } from '../stores/index.js';
 import { canManageRoom } from '../stores/room.js';

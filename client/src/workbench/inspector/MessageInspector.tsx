@@ -7,8 +7,8 @@ import { ActionButton } from '../actions/action.js';
 import { Slot } from '../feature.js';
 import { getRunProtocolText } from '../run-protocol.js';
 import { type Stores, useStores } from '../stores/index.js';
+import { getMessageName, stepMessage, toggleOneWayFault } from './actions.js';
 import { type Field, FieldList, formatFieldValue } from './FieldList.js';
-import { getMessageName, stepMessage, toggleOneWayFault } from './node-actions.js';
 import { messageText } from './text.js';
 import './inspector.css';
 

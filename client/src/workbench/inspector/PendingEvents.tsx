@@ -7,7 +7,7 @@ import { formatNumber } from '../../ui/text/sentence.js';
 import { ActionButton, performAction } from '../actions/action.js';
 import { getRunProtocolText } from '../run-protocol.js';
 import { useStores } from '../stores/index.js';
-import { fireTimer, getMessageName, inspectMessage, stepMessage } from './node-actions.js';
+import { fireTimer, getMessageName, inspectMessage, stepMessage } from './actions.js';
 import { inspectorText } from './text.js';
 import './inspector.css';
 

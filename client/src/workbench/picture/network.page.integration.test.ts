@@ -3,7 +3,7 @@ import type { TraceEvent } from '@quorate/runtime/trace';
 import { beforeEach, expect, test } from 'vitest';
 import { drawFrames, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
-import { changeLink, partitionNodes, restoreAllLinks } from '../inspector/node-actions.js';
+import { changeLink, partitionNodes, restoreAllLinks } from '../inspector/actions.js';
 import { reducers } from '../reducers.js';
 import { getChosenOptions } from '../setup/run-choices.js';
 import { createStores } from '../stores/index.js';

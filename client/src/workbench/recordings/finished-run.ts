@@ -4,9 +4,7 @@ import { TraceRecording } from '../../cluster/state/view-state/recording.js';
 import { applyEventsToViewState } from '../../cluster/state/view-state/reduce.js';
 import { emptyViewState } from '../../cluster/state/view-state/state.js';
 import { getProtocolView } from '../../protocols/registry.js';
-import type { Stores } from '../stores/index.js';
 import type { FinishedRun } from '../stores/time-travel.js';
-import type { ViewStore } from '../stores/view-store.js';
 
 /** Reduces a recording's events to the view state that the screens draw. */
 export function buildFinishedRun(source: RecordedRun): FinishedRun {
@@ -37,33 +35,4 @@ export function buildFinishedRun(source: RecordedRun): FinishedRun {
     endMs: localToClusterTime(clock, localMs),
     recording,
   };
-}
-
-/** The span of cluster time that a slow-motion replay covers. It is enough for an election or a commit. */
-const replaySpanMs = 300;
-const replayDurationMs = 12_000;
-
-/** Shows the time of the recorded failure with the events that led to it, or else the end of the run. */
-export function showFailure({
-  viewStore,
-  navigation,
-  timeline,
-}: Stores<'viewStore' | 'navigation' | 'timeline'>): void {
-  const failureMs = findFailureTime(viewStore);
-  timeline.showTime(failureMs ?? viewStore.liveMs());
-  if (failureMs !== null) navigation.panel.value = 'messages';
-}
-
-/** Replays the lead-up to the recorded failure in slow motion. */
-export function replayFailure(viewStore: ViewStore): void {
-  const failureMs = findFailureTime(viewStore);
-  if (failureMs !== null)
-    viewStore.past.replay(Math.max(0, failureMs - replaySpanMs), failureMs, replayDurationMs);
-}
-
-/** Returns the cluster time of the failure, or null if there is no failure at a specific time. */
-function findFailureTime({ past }: ViewStore): number | null {
-  const finished = past.finished.peek();
-  const atMs = finished?.source.failure?.atMs ?? null;
-  return finished === null || atMs === null ? null : localToClusterTime(finished.view.clock, atMs);
 }

@@ -11,7 +11,8 @@ import { runSimulationFromSeed } from '../../cluster/recordings/simulated-run.js
 import { formatRoute } from '../../ui/platform/routes.js';
 import { reducers } from '../reducers.js';
 import { createStores, type Stores } from '../stores/index.js';
-import { buildFinishedRun, showFailure } from './finished-run.js';
+import { showFailure } from './failure.js';
+import { buildFinishedRun } from './finished-run.js';
 import { recordingsText } from './text.js';
 
 const renderDelayMs = 50;

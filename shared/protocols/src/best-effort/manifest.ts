@@ -1,4 +1,4 @@
-import { createBroadcastClaim, freeClusterStaggerMs } from '../common/broadcast/manifest.js';
+import { createBroadcastClaim, freeClusterStaggerMs } from '../common/broadcast/manifest-parts.js';
 import { type LazyClaim, maxVoters, type ProtocolManifest } from '../core/index.js';
 import type { BestEffortMessage } from './messages.js';
 import { type BestEffortOptions, limits, parseOptions } from './options.js';

@@ -22,7 +22,7 @@ export type ProtocolInstance<State, Message, Options> = {
    */
   readonly runsAt: 'servers' | 'all';
   /** The failure detectors on the same node whose output this process receives as `suspect` and `trust` events. */
-  readonly uses?: readonly InstanceName[];
+  readonly detectors?: readonly InstanceName[];
 };
 
 /**

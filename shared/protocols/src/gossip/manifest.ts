@@ -2,7 +2,7 @@ import {
   createBroadcastClaim,
   freeClusterStaggerMs,
   maxSmallRoomNodes,
-} from '../common/broadcast/manifest.js';
+} from '../common/broadcast/manifest-parts.js';
 import type { LazyClaim, ProtocolManifest } from '../core/index.js';
 import type { GossipMessage } from './messages.js';
 import { type GossipOptions, limits, parseOptions } from './options.js';

@@ -2,7 +2,7 @@ import {
   createBroadcastClaim,
   freeClusterStaggerMs,
   maxSmallRoomNodes,
-} from '../common/broadcast/manifest.js';
+} from '../common/broadcast/manifest-parts.js';
 import { type LazyClaim, maxToleratedCrashes, maxVoters, type ProtocolManifest } from '../core/index.js';
 import { type DetectorMessage, detectorInstanceName } from '../detector/index.js';
 import type { ReliableMessage } from './messages.js';

@@ -35,7 +35,7 @@ export const reliableBroadcastProtocol: Protocol<
     server: {
       ...reliableBroadcastManifest.instances.server,
       process: reliableBroadcastServer,
-      uses: [detectorInstanceName],
+      detectors: [detectorInstanceName],
     },
     [detectorInstanceName]: createFailureDetectorLayer<ReliableMessage, ReliableBroadcastOptions>(
       ({ detector }) => detector,

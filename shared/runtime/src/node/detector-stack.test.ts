@@ -24,7 +24,7 @@ const stack: AnyProtocol = {
     detector: createFailureDetectorLayer<ToyMessage, ToyOptions>(() =>
       parseDetectorOptions({ heartbeatMs: 100 }),
     ),
-    server: { ...toyProtocol.instances.server, uses: [detectorInstanceName] },
+    server: { ...toyProtocol.instances.server, detectors: [detectorInstanceName] },
   },
 };
 

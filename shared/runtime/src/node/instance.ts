@@ -317,7 +317,7 @@ export class Instance implements Stepper {
     if (node.tracing) tracer.traceDeliveries(this.name, output);
     let isConsumed = false;
     for (const [above, loop] of loops) {
-      if (!spec.protocol.instances[above]?.uses?.includes(this.name)) continue;
+      if (!spec.protocol.instances[above]?.detectors?.includes(this.name)) continue;
       isConsumed = true;
       loop.dispatchLocal(toSuspicionEvent(output));
     }

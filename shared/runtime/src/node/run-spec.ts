@@ -52,7 +52,7 @@ export function getProcessDefinition(
 ): ProtocolInstance<unknown, unknown, unknown> {
   const definition = instances[name];
   assert(definition !== undefined, `this protocol has an instance ${name}`);
-  for (const below of definition.uses ?? [])
+  for (const below of definition.detectors ?? [])
     assert(instances[below] !== undefined, `this protocol has the instance ${below}, which ${name} uses`);
   return definition;
 }

@@ -269,7 +269,7 @@ export const layeredToyProtocol: AnyProtocol = {
   instances: {
     detector: { process: toyDetector, runsAt: 'servers' },
     broadcast: { process: toyBroadcast, runsAt: 'all' },
-    server: { ...toyProtocol.instances.server, uses: ['detector'] },
+    server: { ...toyProtocol.instances.server, detectors: ['detector'] },
     client: { process: toyProcess, runsAt: 'all' },
   },
 };

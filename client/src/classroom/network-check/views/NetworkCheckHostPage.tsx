@@ -6,7 +6,7 @@ import { TextWithCode } from '../../../ui/TextWithCode.js';
 import { formatBrowserName } from '../../../workbench/inspector/browser-name.js';
 import { formatRoomCode, mayShowCertificateWarning } from '../../lobby/invite/invite.js';
 import { lobbyText } from '../../lobby/text.js';
-import { listRequiredFirewallRules } from '../addresses.js';
+import { listRequiredFirewallRules } from '../firewall-rules.js';
 import type { HostNetworkCheck, PhoneStatus, RunningNetworkCheck } from '../host-check.js';
 import {
   computePhoneVerdict,

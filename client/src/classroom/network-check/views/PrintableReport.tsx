@@ -1,6 +1,6 @@
 import { formatDateTime } from '../../../ui/text/format-time.js';
-import { listRequiredFirewallRules } from '../addresses.js';
 import type { PartialNetworkCheckResults } from '../findings.js';
+import { listRequiredFirewallRules } from '../firewall-rules.js';
 import type { RunningNetworkCheck } from '../host-check.js';
 import { computePhoneVerdict, getNetworkCheckStatus } from '../verdict.js';
 import { networkCheckText } from './text.js';

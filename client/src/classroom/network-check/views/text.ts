@@ -1,7 +1,7 @@
 import { defineText } from '../../../ui/text/language.js';
-import type { FirewallRule } from '../addresses.js';
 import type { NetworkCheckError } from '../check-error.js';
 import type { NetworkCheckResults } from '../findings.js';
+import type { FirewallRule } from '../firewall-rules.js';
 import type { NetworkAdvice, NetworkCheckName, PhoneVerdict } from '../verdict.js';
 
 type Texts<Key extends string> = { readonly [key in Key]: string };

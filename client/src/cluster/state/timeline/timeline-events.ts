@@ -140,9 +140,9 @@ function isSymmetric(links: CutLinks): boolean {
 }
 
 /** Returns the narration with an event added to its timeline, or unchanged if the event is null. */
-export function withTimelineEvent<Narration extends { readonly events: readonly TimelineEvent[] }>(
-  narration: Narration,
+export function withTimelineEvent<State extends { readonly events: readonly TimelineEvent[] }>(
+  narration: State,
   event: TimelineEvent | null,
-): Narration {
+): State {
   return event === null ? narration : { ...narration, events: appendTimelineEvent(narration.events, event) };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createFakeAdmission } from '../../../testing/net/virtual-identity.js';
 import { deriveNodeId, generateKeys, signWithKeys } from '../../node/keys/index.js';
-import { createMeshIdentityProvider, createSigner } from './page.js';
+import { createMeshIdentityProvider, createSigner } from './signatures.js';
 
 const room = 'maple-otter-42';
 const bytes = new TextEncoder().encode('what is signed');
