@@ -62,7 +62,9 @@ export class BrowserConnection implements RoomConnection {
   readonly #isSlow = signal(false);
   readonly progress = computed(() => (this.#isSlow.value ? joiningText.value.slow : null));
   readonly obstacle: Signal<JoinObstacle | null> = signal(null);
-  readonly nodeFailure: Signal<NodeFailure | null> = signal(null);
+  readonly #nodeFailure = signal<NodeFailure | null>(null);
+  // A node without its scripts cannot be restarted, and its failure would hide the notice that says to reload.
+  readonly nodeFailure = computed(() => (hasWorkerDownloadFailed.value ? null : this.#nodeFailure.value));
   readonly invitedTo = readInvitation();
   readonly reopened: Signal<number | null> = signal(null);
   readonly #storage = new RoomStorage();
@@ -456,7 +458,7 @@ export class BrowserConnection implements RoomConnection {
     });
     room.setServer(this.#signaling.state);
     const showFailure = (): void => {
-      this.nodeFailure.value = room.nodeHandle?.failure ?? null;
+      this.#nodeFailure.value = room.nodeHandle?.failure ?? null;
     };
     room.onChange(showFailure);
     showFailure();
