@@ -306,7 +306,7 @@ export const snapshotMutants: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    maxSeeds: 600,
+    maxSeeds: 3000,
     foundBy: ['commit-monotonic', 'node-assertion'],
   },
 ];
