@@ -93,6 +93,8 @@ export function getSitePath(file) {
     .replace(/\/README\.md$/, '/index.md')
     .replace(/^docs\//, '')
     .replace(/^shared\/(\w+)\/src\//, '$1/')
+    // Web servers refuse to serve hidden files.
+    .replaceAll(/(?<=^|\/)\./g, '')
     .toLowerCase();
   return /\.(?:md|png|svg)$/.test(name) && !isClassPlan(file) ? name : `${name}.txt`;
 }

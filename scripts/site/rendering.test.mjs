@@ -5,6 +5,7 @@ import { describeExports, describeProtocolOptions, mergeLicenses } from './refer
 it.each([
   ['../../SECURITY.md#threat-model', '(./../security.md#threat-model)'],
   ['README.md', '(./../ko/index.md)'],
+  ['../../.dependency-cruiser.mjs', '(./../dependency-cruiser.mjs.txt)'],
   ['../../shared/grader/src/sdk/api.ts', '(./../grader/sdk/api.ts.txt)'],
   ['http://localhost:3000/playground/?tabs=5', '(./../../playground/?tabs=5){target="_self"}'],
 ])('rewrites the link %s to %s', (link, target) => {
