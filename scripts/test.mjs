@@ -26,8 +26,8 @@ import { ensureBrowser, ensureDependencies, requireSupportedNodeVersion } from '
 
 const help = `npm test [-- OPTIONS]
 
-  --suite NAME  quick (default): types, lint, *.test.ts, and end-to-end tests tagged @quick
-                integration: imports, *.integration.test.ts, and untagged end-to-end tests
+  --suite NAME  quick (default): types, *.test.ts, and end-to-end tests tagged @quick
+                integration: lint, imports, *.integration.test.ts, and untagged end-to-end tests
                 full: both, with *.full.test.ts and end-to-end tests tagged @full
   --only LIST   run only these stages, separated by commas
   --shard K/N   run only part K of N of the unit and end-to-end tests
@@ -57,14 +57,14 @@ const allStages = ['types', 'lint', 'imports', 'unit', 'e2e'];
 const suites = [
   {
     name: 'quick',
-    stages: ['types', 'lint', 'unit', 'e2e'],
+    stages: ['types', 'unit', 'e2e'],
     vitest: [],
     playwright: ['--grep=@quick', ...listQuickSpecs()],
     env: { QUORATE_QUICK: '1' },
   },
   {
     name: 'integration',
-    stages: ['imports', 'unit', 'e2e'],
+    stages: ['lint', 'imports', 'unit', 'e2e'],
     vitest: ['.integration.test.'],
     playwright: ['--grep-invert=@quick'],
   },
