@@ -53,7 +53,7 @@ for (const { locale, joined, reload, menu, failure, leave } of [
     joined: 'You have joined.',
     reload: 'reload this tab',
     menu: 'Menu',
-    failure: 'This node stopped',
+    failure: 'Part of this page did not load',
     leave: 'Leave',
   },
   {
@@ -61,7 +61,7 @@ for (const { locale, joined, reload, menu, failure, leave } of [
     joined: '방에 들어왔습니다.',
     reload: '이 탭을 새로고침하세요',
     menu: '메뉴',
-    failure: '이 노드가 멈췄습니다',
+    failure: '페이지의 일부를 불러오지 못했습니다',
     leave: '나가기',
   },
 ])
@@ -108,7 +108,7 @@ for (const { locale, joined, reload, menu, failure, leave } of [
 
       await expect(page.getByRole('heading', { name: joined })).toBeVisible();
       await expect(page.getByRole('main').getByRole('alert')).toContainText(reload);
-      // The node cannot load its runtime either.
+      // The node cannot load its runtime either. Restarting it would not help, so the notice also advises a reload.
       await expect(page.getByRole('alert').filter({ hasText: failure })).toBeVisible();
       await expect(page.getByRole('button', { name: leave, exact: true })).toBeVisible();
       await page.unroute(isLazy);
