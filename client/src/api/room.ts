@@ -186,7 +186,7 @@ export type RoomInfo = {
   readonly lastProtocol: string | null;
   /** The id of the tab that started that run, or null if it is unknown. */
   readonly lastStartedBy: string | null;
-  /** The people whose arrival or departure made that run start by itself. Null if somebody requested it. */
+  /** The people whose arrival or departure made that run start by itself. Null if someone requested it. */
   readonly turnover: { readonly joined: readonly string[]; readonly left: readonly string[] } | null;
   /** The members of the group who have left, or without whom it has continued, until they return. */
   readonly excluded: readonly string[];

@@ -253,7 +253,7 @@ class Evening {
     tab.setClockOffset(offsetMs);
   }
 
-  /** Somebody must see the goodbye, or the others rightly keep a crashed voter. */
+  /** Someone must see the goodbye, or the others rightly keep a crashed voter. */
   #leave(tab: VirtualTab): void {
     const table = this.#table;
     const { students, latecomers, clock } = table.room;

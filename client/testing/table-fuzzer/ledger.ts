@@ -18,7 +18,7 @@ const getSerial = ({ room }: VirtualTab) => room.document?.groupWork?.assignment
 
 /** Records what the people at a table have been promised, and checks their pages against it. */
 export class Ledger {
-  /** The number of times that somebody has left or has been continued without. */
+  /** The number of times that someone has left or has been continued without. */
   departures = 0;
   readonly #table: Table;
   readonly #commits: Commit[] = [];

@@ -87,7 +87,7 @@ function seatArrivals(room: Room): DocumentChange | null {
     return group === undefined ? [] : { node, group };
   });
   if (seats.length > 0) return { kind: 'seat', seats };
-  // A lab still names a player who has left, so it gives up their seat only for somebody who is waiting.
+  // A lab still names a player who has left, so it gives up their seat only for someone who is waiting.
   const leaver = tabs.find(({ id, presence }) => presence === 'left' && findGroupOf(work.groups, id));
   const isSeatFree = arrivals.length > 0 || work.assignment?.activity.kind === 'protocol';
   return isSeatFree && leaver ? { kind: 'seat', seats: [{ node: leaver.id, group: null }] } : null;
