@@ -333,16 +333,19 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     done(new QuorateError('busy', 'Too many room changes are queued. Try again.'));
   }
 
-  #make(code: Authoring, request: Request<Version>, done: DoneCallback, isAlone = false): void {
+  /**
+   * Makes one attempt at a change: applies it to the current version, signs the result, and commits or proposes it.
+   * Starts over if another version arrives meanwhile or no witness accepts the proposal, until `#apply` refuses.
+   * `isAlone` is true if the previous proposal has shown that nobody is there to witness it.
+   */
+  #make(code: Authoring, request: Request<Version>, done: DoneCallback, { isAlone = false } = {}): void {
     const { signer, self } = this.#options;
     const { change, by, isAutomatic, atMs } = request;
     const base = this.#version;
     if (base === null || signer === null) return done(createPermissionDeniedError());
     const count = countChangesBySigner(base.document, self);
-    const adopted = request.proposed.find(
-      ({ own, base: { document } }) => own.number === count && count > countChangesBySigner(document, self),
-    );
-    if (adopted !== undefined) return this.#commit(request, adopted, done);
+    const accepted = findAcceptedProposal(request, self, count);
+    if (accepted !== undefined) return this.#commit(request, accepted, done);
     const whole = this.combine(base);
     const next = this.#apply(code, whole, request);
     if (next instanceof QuorateError) return done(next);
@@ -424,7 +427,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       }
       // The queued controls would otherwise take effect whenever the network returns.
       if (outcome === 'unanswered') this.#refuseControls(createUnconfirmedError());
-      this.#make(code, request, done, outcome === 'alone');
+      this.#make(code, request, done, { isAlone: outcome === 'alone' });
     });
   }
 
@@ -576,6 +579,20 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     this.#log.add({ kind, from, message, atMs: this.#options.dateMs() });
     this.#options.changed.emit();
   }
+}
+
+/**
+ * Returns the earlier proposal, if any, that the current version already includes. A witness's version can arrive
+ * before its reply, and the change must not be made twice. `count` is the number of `self`'s latest change in that version.
+ */
+function findAcceptedProposal<Version extends AnyVersion>(
+  { proposed }: Request<Version>,
+  self: NodeId,
+  count: number,
+): Attempt<Version> | undefined {
+  return proposed.find(
+    ({ own, base }) => own.number === count && count > countChangesBySigner(base.document, self),
+  );
 }
 
 function createLapsedError(): QuorateError {
