@@ -132,7 +132,9 @@ for (const [action, tamper, problem, alertText] of tamperings) {
     await waitForLinks(tabs, 'relayed');
     attack.isActive = true;
     await startRaft(tabs, { electionTimeoutMinMs: 3_000, electionTimeoutMaxMs: 6_000, heartbeatMs: 200 });
-    for (let value = 0; attack.packets < 50; value += 1) {
+    // A slow election can take any number of packets, so count only those that accompany the commands.
+    const enoughPackets = attack.packets + 50;
+    for (let value = 0; attack.packets < enoughPackets; value += 1) {
       await ada.submit({ op: 'put', path: '/a', value });
       expect(await jun.submit({ op: 'get', path: '/a' })).toMatchObject({ value });
     }
