@@ -116,8 +116,8 @@ test('extra links are released once the tab has enough gossip neighbours, unless
   for (const node of tabs.slice(0, 2)) linked.add(node);
   const extra = after(11);
   expect(extra).toEqual([tabs[5], tabs[6]]);
-  for (const node of [...extra, ...tabs.slice(2, 5)]) linked.add(node);
+  for (const node of [...extra, ...tabs.slice(2, minLinksPerTab)]) linked.add(node);
   counts[6] = 5;
   expect(after(1)).toEqual(extra);
-  expect(after(30_000)).toEqual([tabs[5]]);
+  expect(after(30)).toEqual([tabs[5]]);
 });

@@ -8,15 +8,13 @@ import { maxFullMeshSize, minLinksPerTab } from '../tabs/reachability.js';
  * size. This avoids switching repeatedly near the limit.
  */
 const fullMeshHysteresis = 3 / 4;
-/** The number of neighbours in a full HyParView active view. */
-const fullViewSize = 5;
 /**
  * How long a tab may have too few connections before it opens extra ones, in real ms. An extra connection
  * gets the same time to open.
  */
 const extraLinkGraceMs = 10_000;
 const extraLinkGraceMsPerTab = 1_000;
-/** How long a tab must have a full set of other links before it releases its extra ones, in real ms. */
+/** How long a tab must have enough other links before it releases its extra ones, in real ms. */
 const releaseExtraLinksAfterMs = 30_000;
 
 /** The part of the HyParView overlay that determines which links a tab needs. */
@@ -107,7 +105,7 @@ type TabConnectivitySnapshot = {
 export class ExtraLinkSelector {
   #held: ReadonlySet<NodeId> = new Set();
   #shortSinceMs: number | null = null;
-  #fullSinceMs: number | null = null;
+  #enoughSinceMs: number | null = null;
 
   /** Returns the tabs to link to in addition to the overlay's neighbours. */
   choose(seen: TabConnectivitySnapshot): ReadonlySet<NodeId> {
@@ -119,9 +117,9 @@ export class ExtraLinkSelector {
     if (isEnough) this.#shortSinceMs = null;
     else this.#shortSinceMs ??= nowMs;
     // The links of refused neighbour requests linger for a while, and must not displace the extra ones.
-    this.#fullSinceMs = others.length >= fullViewSize ? (this.#fullSinceMs ?? nowMs) : null;
-    // Keep a extra link if the other end would have too few links without it.
-    if (this.#fullSinceMs !== null && nowMs - this.#fullSinceMs >= releaseExtraLinksAfterMs)
+    this.#enoughSinceMs = others.length >= minLinksPerTab ? (this.#enoughSinceMs ?? nowMs) : null;
+    // Keep an extra link if the other end would have too few links without it.
+    if (this.#enoughSinceMs !== null && nowMs - this.#enoughSinceMs >= releaseExtraLinksAfterMs)
       this.#held = new Set([...this.#held].filter((node) => countOf(node) <= minLinksPerTab));
     else if (this.#shortSinceMs !== null && nowMs - this.#shortSinceMs >= waitMs) {
       this.#shortSinceMs = nowMs;
