@@ -49,7 +49,7 @@ test('concurrent proposers get the same chosen value, a restarted node learns it
   await expect(getLearnedValues(page)).toHaveText(tabs.map(() => String(chosen?.value)));
   await typeCommand(page, 'something else');
   const answer = page.getByRole('heading', { level: 1 });
-  await expect(answer).toHaveText(/^(\w+’s )?“value \d” is chosen[.,]/);
+  await expect(answer).toContainText(`“${chosen?.value}” is chosen, not your “something else”.`);
   await openPanel(page, 'Safety');
   const safety = page.getByRole('region', { name: 'Safety' });
   await expect(safety.getByRole('status')).toHaveText(/All 3 invariants hold/);
