@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { reducedMotionOptions, test } from '../support/live.js';
 import { chooseBehaviour, getByzantineNodes, openPanel } from '../support/screens/cluster-view.js';
+import { resizePage } from '../support/screens/rendering.js';
 import {
   getHostTab,
   getItemOrThrow,
@@ -76,7 +77,7 @@ test('the projector view shows an agreement violation when two students make the
   await laptop.getByRole('button', { name: 'Show', exact: true }).click();
   await expectReadableEvidence(laptop);
   await expectReadableEvidence(projector);
-  await laptop.setViewportSize(phone);
+  await resizePage(laptop, phone);
   await expectReadableEvidence(laptop);
   await context.close();
 });

@@ -6,6 +6,7 @@ import { insecureHostnameArg } from '../support/harness.js';
 import { test } from '../support/live.js';
 import { startWebKit } from '../support/safari.js';
 import { openNetworkDialog } from '../support/screens/lobby.js';
+import { resizePage } from '../support/screens/rendering.js';
 import { startServer } from '../support/server.js';
 import { openTab } from '../support/tabs.js';
 import {
@@ -92,7 +93,7 @@ test("on plain HTTP, the network check lists a phone's problems on an accessible
   await expectCheckResult(host, '1 of 3 devices can’t join', 'Allow site data');
   await expectAccessible(out);
   await expectAccessible(host);
-  await host.setViewportSize(phone.viewport);
+  await resizePage(host, phone.viewport);
   await expectAccessible(host);
 
   const cutOff = await browser.newContext(phone);

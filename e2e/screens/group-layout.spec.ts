@@ -1,5 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { findObscuredText, findSeriousAxeViolations, findSmallText } from '../support/screens/legibility.js';
+import { resizePage } from '../support/screens/rendering.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
 const open = useSimulatedRoom();
@@ -10,7 +11,7 @@ async function checkLayout(page: Page, items: string): Promise<void> {
     { width: 360, height: 640 },
     { width: 1280, height: 720 },
   ]) {
-    await page.setViewportSize(size);
+    await resizePage(page, size);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(size.width);
     expect(await findObscuredText(page)).toEqual([]);
   }

@@ -9,6 +9,7 @@ import {
   getLink,
 } from '../support/screens/cluster-view.js';
 import { chooseFromMenu } from '../support/screens/controls.js';
+import { resizePage } from '../support/screens/rendering.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
 const open = useSimulatedRoom();
@@ -103,7 +104,7 @@ test('no button of the action bar moves when a student crashes, restarts, cuts a
     [360, 640, 96],
     [844, 390, 44],
   ] as const) {
-    await page.setViewportSize({ width, height });
+    await resizePage(page, { width, height });
     await expect(bar).toBeInViewport({ ratio: 1 });
     expect((await bar.boundingBox())?.height).toBe(barHeight);
   }

@@ -1,6 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import type { RandomRun } from '../../client/testing/dev/random-run.js';
 import { findObscuredText, findSmallText } from '../support/screens/legibility.js';
+import { waitForRender } from '../support/screens/rendering.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
 declare const randomRun: RandomRun;
@@ -42,9 +43,7 @@ function findUnreachableControls(): readonly string[] {
 
 async function findProblems(page: Page, isProjector: boolean): Promise<readonly string[]> {
   // Figures are laid out in the frame after a change of size.
-  await page.evaluate(
-    () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
-  );
+  await waitForRender(page);
   // A long name or value ends in an ellipsis, in the figures and on the timeline.
   const shortened = /is truncated$|clipped by button\.$/;
   return [

@@ -3,6 +3,7 @@ import { uiFixtureNames } from '../../client/testing/dev/ui-fixtures.js';
 import { openDemoCase, representativeCases, type ViewerRole } from '../support/cases.js';
 import { getByzantineNodes, openPanel, showCluster, showRoom } from '../support/screens/cluster-view.js';
 import { closeSettings, openSettings } from '../support/screens/lobby.js';
+import { waitForRender } from '../support/screens/rendering.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 import { fullOrSweep } from '../support/tags.js';
 
@@ -32,13 +33,6 @@ async function hideAll(page: Page): Promise<void> {
   await page.waitForFunction(
     (count) => window.dev.room.info.value?.hiddenWords.length === count,
     userTexts.length,
-  );
-}
-
-/** Waits for two animation frames, so that the last input has been rendered. */
-function waitForRender(page: Page): Promise<unknown> {
-  return page.evaluate(
-    () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done(null)))),
   );
 }
 

@@ -2,6 +2,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { uiFixtureNames } from '../../client/testing/dev/ui-fixtures.js';
 import { openDemoCase, representativeCases, type ViewerRole, viewerRoles } from '../support/cases.js';
 import { findSeriousAxeViolations, findSmallText } from '../support/screens/legibility.js';
+import { resizePage } from '../support/screens/rendering.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 import { fullOrSweep } from '../support/tags.js';
 
@@ -27,7 +28,7 @@ async function problemsInCase(page: Page, name: string, isThorough: boolean): Pr
   for (const role of Object.keys(viewerRoles) as ViewerRole[]) {
     await openDemoCase(open, page, name, role);
     for (const size of isThorough ? viewerRoles[role].sizes : viewerRoles[role].sizes.slice(-1)) {
-      await page.setViewportSize(size);
+      await resizePage(page, size);
       for (let theme = 0; theme < (isThorough ? 2 : 1); theme++) {
         for (const problem of await problemsOnScreen(page, role))
           problems.add(`${name}, ${role} ${size.width}: ${problem}`);

@@ -1,6 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { getActionBar, getNodeRows } from '../support/screens/cluster-view.js';
 import { listVisibleControls } from '../support/screens/controls.js';
+import { resizePage } from '../support/screens/rendering.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
 const open = useSimulatedRoom();
@@ -11,7 +12,7 @@ test('during a run, the top bar has six controls, and a menu that works by keybo
   const bar = page.getByRole('banner');
   await expect.poll(() => listVisibleControls(bar)).toHaveLength(6);
 
-  await page.setViewportSize({ width: 320, height: 568 });
+  await resizePage(page, { width: 320, height: 568 });
   expect((await bar.boundingBox())?.height).toBeLessThan(60);
   const menu = bar.getByLabel('Menu', { exact: true });
   const speed = bar.getByRole('slider', { name: 'Speed' });
