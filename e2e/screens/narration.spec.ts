@@ -63,7 +63,7 @@ test('during a partition, the headline says which side can commit @full', async 
 test('the projector view shows the status headline without controls, and the host can toggle that view with a key @full', async ({
   page,
 }) => {
-  await open(page, 'watch=1');
+  await open(page, 'watch=1&commands=0');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/is the (new )?leader\.$/);
   await expect(page.getByText('maple otter 42')).toBeVisible();
   const focused = () => page.evaluate(() => document.activeElement?.tagName);
