@@ -20,7 +20,11 @@ const room = useSharedRoom(['ada', 'jun', 'minji']);
 const { tabs } = room;
 
 // All tests share one run. Each test clears its faults afterwards.
-test.beforeAll(() => startRaft(tabs));
+test.beforeAll(async () => {
+  await startRaft(tabs);
+  // Gives the stores something to agree on, whichever test runs first.
+  await put(getHostTab(tabs), '/controls', 0);
+});
 
 test.afterEach(async () => {
   await clearFaultsAndWait(tabs);

@@ -19,7 +19,11 @@ const { tabs } = useSharedRoom(['ada', 'jun', 'minji']);
 let leader: Tab;
 
 // All tests share one run. Each test clears its faults afterwards.
-test.beforeAll(() => startRaft(tabs, { ...generousRaftTimeouts, preVote: true }));
+test.beforeAll(async () => {
+  await startRaft(tabs, { ...generousRaftTimeouts, preVote: true });
+  // Gives the stores something to agree on, whichever test runs first.
+  await getHostTab(tabs).submit({ op: 'put', path: '/step', value: 0 });
+});
 
 test.beforeEach(async () => {
   leader = await waitForLeader(tabs);
@@ -101,7 +105,7 @@ test('clicking a pending timer in the cluster view fires it @full', async () => 
   await openNodeInspector(page, (await candidate.tabInfo(await candidate.id()))?.name ?? '');
   await page.getByTitle('Fire the election timeout now').click();
   await candidate.page.waitForFunction(() => window.quorate.status().role === 'pre-candidate');
-  // No command has been submitted, so the run continues until it is paused by hand.
+  // No command is pending, so the run continues until it is paused by hand.
   await chooseFromTopBarMenu(page, 'Pause when', /commit/);
   await expect.poll(() => getHostTab(tabs).status()).toMatchObject({ paused: false, until: 'commit' });
   await page.getByRole('button', { name: /^Pause/ }).click();

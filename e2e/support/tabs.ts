@@ -250,7 +250,7 @@ export async function waitForStoresToAgree(tabs: readonly Tab[]): Promise<string
       if (lastWrite.run === statuses[0]?.run)
         expect(statuses[0]?.appliedIndex).toBeGreaterThanOrEqual(lastWrite.index);
     digest = statuses[0]?.digest ?? '';
-    expect(digest).not.toBe('');
+    expect(digest, 'The stores are empty. Commit a write before comparing them.').not.toBe('');
   }).toPass();
   return digest;
 }
