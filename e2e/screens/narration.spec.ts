@@ -64,7 +64,8 @@ test('the projector view shows the status headline without controls, and the hos
   page,
 }) => {
   await open(page, 'watch=1&commands=0');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/is the (new )?leader\.$/);
+  // The last of a burst of commands, which the nodes' traces report out of order.
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Ada’s “count = 11” is committed.');
   await expect(page.getByText('maple otter 42')).toBeVisible();
   const focused = () => page.evaluate(() => document.activeElement?.tagName);
   await page.keyboard.press('Tab');

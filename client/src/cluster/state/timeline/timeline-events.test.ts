@@ -35,3 +35,19 @@ test('does not report a one-way cut between the restoration of a link’s two di
   expect(merge(cut(2, 0), cut(1, 500), cut(0, 600))).toEqual([cut(2, 0), cut(0, 600)]);
   expect(merge(cut(1, 0), cut(0, 5_000))).toHaveLength(2);
 });
+
+test('counts a commit that is reported late with those that followed it, instead of as the latest', () => {
+  const commit = (index: number, count = 1): TimelineEvent => ({
+    kind: 'committed',
+    entry: { index, epoch: 1, author: 'a', text: 'tea', request: `1/${index}`, seenMs: 0 },
+    count,
+    atMs: index,
+    seenMs: index,
+  });
+  const reported = [commit(1), commit(3), crash('n1', 4), commit(5), commit(2), commit(4)];
+  expect(reported.reduce<readonly TimelineEvent[]>(appendTimelineEvent, [])).toEqual([
+    commit(3, 3),
+    crash('n1', 4),
+    commit(5, 2),
+  ]);
+});

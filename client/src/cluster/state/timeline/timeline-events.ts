@@ -70,6 +70,12 @@ export function appendTimelineEvent(
   event: TimelineEvent,
 ): readonly TimelineEvent[] {
   const last = events.at(-1);
+  // Each node's trace is sampled at full speed, so an entry can be reported after those that follow it in the log.
+  if (event.kind === 'committed') {
+    const later = events.find((each) => each.kind === 'committed' && each.entry.index > event.entry.index);
+    if (later?.kind === 'committed')
+      return events.with(events.indexOf(later), { ...later, count: later.count + event.count });
+  }
   if (
     (event.kind === 'committed' && last?.kind === 'committed') ||
     (event.kind === 'broadcast' && last?.kind === 'broadcast')
