@@ -147,6 +147,8 @@ test.each(['zab', 'reliable'])(
     await arrive();
     await pass(8_000);
     expect(read()).toMatch(/^Di has joined\. .*“tea”/);
+    await pass(30_000);
+    expect(read()).toMatch(/^Di has joined\. .*“tea”.* new run with empty logs\.$/);
   },
 );
 

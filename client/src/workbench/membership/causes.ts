@@ -136,8 +136,9 @@ function describeOutcome(stores: Stores, run: NarratedRun, { change }: History):
   if (turnover === null) return [];
   const untilMs = (run.state.clock.segments[0]?.localMs ?? run.nowMs) + repeatMs;
   const why = supportsReconfiguration(stores.cluster) ? text.startedAgain : text.fixedMembers(run.text.name);
+  // A repeated request is decided at once, so its outcome must still say why the older values are gone.
   const explain: Cause['explain'] = (progress) =>
-    ['working', 'blocked', 'decided'].includes(progress?.stage ?? '') ? {} : { why };
+    progress?.stage === 'working' || progress?.stage === 'blocked' ? {} : { why };
   return [{ text: describeTurnover(stores, run, turnover), seenMs: 0, untilMs, explain }];
 }
 
