@@ -12,7 +12,7 @@ function cli(commandLine) {
 
 // `npm run test:sweep` checks all mutants. A stale seed does not fail this test, because further seeds are tried.
 it('detects a sample of mutants, each through a different invariant', { timeout: 1_800_000 }, () => {
-  const { status, stdout, stderr } = cli('mutants --sample');
+  const { status, stdout, stderr } = cli('simulator mutants --sample');
   expect(status, `${stdout}\n${stderr}`).toBe(0);
 });
 

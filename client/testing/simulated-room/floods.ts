@@ -1,3 +1,4 @@
+import type { Json } from '../../src/api/types.js';
 import { createSimulatedRoom, type SimulatedRoom } from './simulated-room.js';
 import type { VirtualTab } from './virtual-tab.js';
 
@@ -9,11 +10,14 @@ export async function startRoom(
   protocol = 'raft',
   voterCount = protocol === 'pbft' ? 4 : 1,
   tabs = voterCount + 2,
+  options: Json = {},
 ) {
   const sim = createSimulatedRoom(tabs, 1, { isFast: true });
   const voters = sim.tabs.slice(1, 1 + voterCount);
   await sim.waitFor(sim.host.quorate.setStudentPermissions('nothing'));
-  const run = await sim.waitFor(sim.host.quorate.start({ protocol, voters: voters.map(({ id }) => id) }));
+  const run = await sim.waitFor(
+    sim.host.quorate.start({ protocol, options, voters: voters.map(({ id }) => id) }),
+  );
   sim.advance(1_000);
   return { sim, run, voters, host: sim.host, ada: sim.tab(1), eve: sim.tab(tabs - 1) };
 }

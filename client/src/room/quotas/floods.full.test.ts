@@ -84,8 +84,9 @@ describe('a modified tab', () => {
     const { sim, run, voters, eve: client } = await startRoom('pbft');
     const primary = waitForLeader(sim, voters);
     const eve = getTabByIndex(tabsExcept(voters, primary), 0);
+    // One short of a checkpoint, so that the primary has the most to retransmit.
     await sim.waitFor(
-      Promise.all(Array.from({ length: 40 }, () => client.quorate.submit({ ...lunch, value: page }))),
+      Promise.all(Array.from({ length: 47 }, () => client.quorate.submit({ ...lunch, value: page }))),
     );
     const status = {
       type: 'status',
@@ -146,13 +147,18 @@ describe('a modified tab', () => {
   });
 });
 
-test.each(['raft', 'pbft'])(
-  '256 commands in flight and a voter’s reload exceed no quota under %s',
-  async (protocol) => {
-    const { sim, host, eve } = await startRoom(protocol, 4);
+test.each([
+  ['raft', {}, 20],
+  // Without batching, a PBFT client's commands are ordered one at a time.
+  ['pbft', {}, 4],
+  ['pbft', { oneEntryPerCommand: false, requestsPerBatchMax: 64 }, 20],
+])(
+  '256 commands in flight and a voter’s reload exceed no quota under %s with %j',
+  async (protocol, options, rounds) => {
+    const { sim, host, eve } = await startRoom(protocol, 4, 6, options);
     sim.tab(4).close();
     const lane = async (i: number) => {
-      for (let n = 0; n < 20; n++)
+      for (let n = 0; n < rounds; n++)
         expect((await eve.quorate.submit({ ...lunch, path: `/load/${i}-${n}` })).ok).toBe(true);
     };
     await sim.waitFor(Promise.all(Array.from({ length: 256 }, (_, i) => lane(i))));
