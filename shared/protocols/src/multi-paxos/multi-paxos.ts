@@ -116,14 +116,14 @@ function handle(step: MultiPaxosStepContext, event: ProcessEvent<MultiPaxosMessa
 /**
  * Keeps leases safe after this node's clock has jumped, which makes its lease timing unreliable. A leader
  * ends its lease, and a follower delays elections. `byMs` is how long the device slept, or 0 after a pause or
- * a change of clock speed.
+ * a change of clock speed. A follower that has slept could not hear its leader, so it waits for a new timeout.
  */
 function onClockJumped(step: MultiPaxosStepContext, byMs: number): void {
   const { state, now } = step;
   const { role, grant, options } = state;
   if (byMs > 0) blockElectionsForLeaseDuration(state, now, grant.holder);
   if (role.name === 'leading') endLease(role.lease);
-  else if (options.leaseReads) resetElectionTimer(step);
+  else if (byMs > 0 || options.leaseReads) resetElectionTimer(step);
 }
 
 function onExecuted(step: MultiPaxosStepContext, outcomes: readonly ApplyResult[]): void {

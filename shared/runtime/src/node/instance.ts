@@ -77,6 +77,7 @@ export class Instance implements Stepper {
     this.connections = new ConnectionRequests(run, this.loop, this.area);
     this.processTimers = new Timers(
       localClock,
+      node.sleepDetector,
       (timer) => this.onTimerFired(timer),
       (timer, ms) =>
         name === serverInstanceName && targets.breakpoints.holdTimer(this.processTimers, timer, ms),

@@ -1,9 +1,11 @@
 import type { RunningTimer } from '../../trace/index.js';
 import type { CancelCallback, ClusterClock } from './cluster-clock.js';
+import type { SleepDetector } from './sleep-detector.js';
 
 /** The named one-shot timers of one protocol process. Setting a timer that is already running restarts it. */
 export class Timers {
   private readonly clock: ClusterClock;
+  private readonly sleepDetector: SleepDetector;
   private readonly onFire: (timer: string) => void;
   private readonly hold: (timer: string, durationMs: number) => boolean;
   private readonly active = new Map<string, RunningTimer & { readonly cancel: CancelCallback }>();
@@ -11,10 +13,12 @@ export class Timers {
   /** `hold` is called when a timer expires. If it returns true, the timer stops without firing. */
   constructor(
     clock: ClusterClock,
+    sleepDetector: SleepDetector,
     onFire: (timer: string) => void,
     hold: (timer: string, durationMs: number) => boolean,
   ) {
     this.clock = clock;
+    this.sleepDetector = sleepDetector;
     this.onFire = onFire;
     this.hold = hold;
   }
@@ -58,6 +62,10 @@ export class Timers {
   }
 
   private expire(timer: string, durationMs: number): void {
+    // An overdue timer can be the first thing to run after a sleep. The process may restart it when it learns of that.
+    const expired = this.active.get(timer);
+    this.sleepDetector.check();
+    if (this.active.get(timer) !== expired) return;
     if (this.hold(timer, durationMs)) this.active.delete(timer);
     else this.fire(timer);
   }

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { getTabByIndex, tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
+import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+
+test.each([
+  ['raft', {}],
+  ['multi-paxos', {}],
+  ['multi-paxos', { leaseReads: false }],
+  ['zab', {}],
+])('%s with %j: a follower whose phone wakes up does not depose the leader', async (protocol, options) => {
+  const sim = createSimulatedRoom(3, 1, { isFast: true });
+  const { quorate } = sim.host;
+  await sim.waitFor(quorate.start({ protocol, options }));
+  const leader = waitForLeader(sim, sim.tabs);
+  await sim.waitFor(quorate.speed.set(1 / 20));
+  const { epoch } = leader.quorate.status();
+  const follower = getTabByIndex(tabsExcept(sim.tabs, leader), 1);
+  for (let sleep = 0; sleep < 6; sleep++) {
+    // At this speed a node checks for sleep every 5 s, so its election timeout can be due before the next check.
+    sim.advance(5_100);
+    follower.freeze();
+    sim.advance(30_000);
+    follower.thaw();
+  }
+  sim.advance(10_000);
+  expect(leader.quorate.status()).toMatchObject({ leader: leader.id, epoch });
+});
