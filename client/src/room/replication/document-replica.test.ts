@@ -403,6 +403,21 @@ describe('making a document change', () => {
     expect(byAda.replica.rejectedUpdates).toMatchObject([{ kind: 'lost', from: host.node }]);
   });
 
+  test('does not report a change that is overwritten a second time while it is being reapplied', async () => {
+    let isSlow = false;
+    const byAda = tab({ ...ada, sign: (...given) => void (isSlow || ada.sign(...given)) }, base);
+    await change(byAda, slower);
+    isSlow = true;
+    const without = signChange(base, host, restrict);
+    const including = signChange(byAda.made[0] ?? expect.fail(), jun, { kind: 'speed', speed: 0.25 });
+    const withoutAgain = signChange(without, host, { kind: 'speed', speed: 0.1 });
+    for (const version of [without, including, withoutAgain]) {
+      await deliver(byAda, version.signer, version);
+      expect(byAda.replica.version?.digest).toBe(version.digest);
+    }
+    expect(byAda.replica.rejectedUpdates).toEqual([]);
+  });
+
   test('converges on one version with all three concurrent changes, in any delivery order', async () => {
     const pairs = [
       [0, 1],

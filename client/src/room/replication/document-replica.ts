@@ -532,7 +532,8 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     const held = countChangesBySigner(version.document, self);
     const made = countChangesBySigner(before.document, self);
     const lost = this.#own.takeLost(held);
-    if (made > held && (lost.length === 0 || lost.length === maxOwnChanges))
+    // A known change that is not among the lost ones is already being made again.
+    if (made > held && (this.#own.isUnknown(made) || lost.length === maxOwnChanges))
       this.#lost.emit('lost', version.signer, 'changes that this tab no longer remembers');
     if (merge !== null) {
       const precondition = this.getPrecondition(merge);

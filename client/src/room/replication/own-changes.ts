@@ -63,6 +63,11 @@ export class OwnChanges {
     return this.#lastNumber;
   }
 
+  /** Returns whether a change is newer than any that this page has made or found on disk. */
+  isUnknown(number: number): boolean {
+    return number > this.#lastNumber;
+  }
+
   add(change: OwnChange): void {
     this.#changes = [...this.#changes, change].slice(-maxOwnChanges);
   }
