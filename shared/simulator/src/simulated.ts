@@ -41,6 +41,8 @@ export const simulatedProtocols: Readonly<Record<ProtocolName, SimulatedProtocol
   raft: withVerification(raft, {
     createChecker: (voters) => new RaftInvariantChecker(voters),
     sampleOptions: sampleRaftOptions,
+    // A leader knows which entries are committed only after it has committed one of its own term (section 8).
+    needsRequestToConverge: ({ leaderNoOp }) => leaderNoOp === 'on-demand',
   }),
   zab: withVerification(zab, {
     createChecker: (voters) => new ZabChecker(voters),

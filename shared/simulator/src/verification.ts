@@ -9,6 +9,8 @@ export interface Verification<State, Message, Options> {
    * rare code paths.
    */
   sampleOptions(random: RandomState): Options;
+  /** Returns whether a new leader may learn what is committed only through a further request. Defaults to false. */
+  needsRequestToConverge?(options: Options): boolean;
 }
 
 export type SimulatedProtocol = RunnableProtocol & Verification<unknown, unknown, unknown>;

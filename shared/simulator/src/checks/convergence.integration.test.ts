@@ -7,6 +7,7 @@ import { perfectNetwork } from '../cluster/network.js';
 import { faultKinds } from '../faults/fault-kinds.js';
 import { runSeedSimulation } from '../seeds/run-seed.js';
 import { simulatedProtocols } from '../simulated.js';
+import type { SimulatedProtocol } from '../verification.js';
 import { StoreClients } from '../workloads/store-clients.js';
 
 const idle = {
@@ -34,6 +35,14 @@ describe('the convergence check', () => {
     }));
     const report = runSeedSimulation({ protocol, nodes: 3, seed: 2, steps: 300, faults: new Set() });
     expect(report).toMatchObject({ verdict: 'violated', invariant: 'convergence' });
+  });
+
+  test('lets a Raft leader that appends no no-op wait for a request', () => {
+    const run = (protocol: SimulatedProtocol) =>
+      runSeedSimulation({ protocol, nodes: 5, seed: 7_400_389, steps: 4_000, faults: new Set(faultKinds) });
+    const { raft } = simulatedProtocols;
+    expect(run({ ...raft, needsRequestToConverge: () => false })).toMatchObject({ invariant: 'convergence' });
+    expect(run(raft)).toMatchObject({ verdict: 'clean', reason: '' });
   });
 
   test('passes for a PBFT seed in which a replica used to stay behind', () => {

@@ -66,8 +66,10 @@ export class LogWorkload implements Workload {
     const expected = getLivenessExpectation(budget, goneCount);
     // This comes before the test requests, which could make a stalled server catch up.
     const lagging = expected === 'progress' ? this.awaitConvergence() : null;
+    const { protocol, protocolOptions } = cluster.options;
+    const stalled = protocol.needsRequestToConverge?.(protocolOptions) ? null : lagging;
     const { answered, readBack } = this.probeAfterHealing(expected);
-    const open = expected === 'progress' && readBack ? (lagging ?? this.awaitLiveness()) : null;
+    const open = expected === 'progress' && readBack ? (stalled ?? this.awaitLiveness()) : null;
     if (cluster.violationOutcome !== null) return cluster.violationOutcome;
     if (expected === 'progress' && !readBack) {
       const who = `${answered} of ${cluster.remaining.length} nodes`;
