@@ -116,7 +116,7 @@ function handle(step: MultiPaxosStepContext, event: ProcessEvent<MultiPaxosMessa
 /**
  * Keeps leases safe after this node's clock has jumped, which makes its lease timing unreliable. A leader
  * ends its lease, and a follower delays elections. `byMs` is how long the device slept, or 0 after a pause or
- * a change of clock speed. A follower that has slept could not hear its leader, so it waits for a new timeout.
+ * a change of clock speed. A follower receives no heartbeats while it sleeps, so it restarts its timer.
  */
 function onClockJumped(step: MultiPaxosStepContext, byMs: number): void {
   const { state, now } = step;
