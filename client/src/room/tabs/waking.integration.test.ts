@@ -25,3 +25,20 @@ test.each([
   sim.advance(10_000);
   expect(leader.quorate.status()).toMatchObject({ leader: leader.id, epoch });
 });
+
+test('pbft: a backup whose phone locks while a request is pending stays in the view', async () => {
+  const sim = createSimulatedRoom(4, 1, { isFast: true });
+  const { quorate } = sim.host;
+  await sim.waitFor(quorate.start({ protocol: 'pbft', options: { fastViewChanges: true } }));
+  const backup = getTabByIndex(tabsExcept(sim.tabs, waitForLeader(sim, sim.tabs)), 1);
+  await sim.waitFor(quorate.speed.set(1 / 20));
+  const write = backup.quorate.submit({ op: 'put', path: '/a', value: 1 });
+  // At this speed the backup starts its view timer after 1 s, and has prepared the request after 1.5 s.
+  sim.advance(1_250);
+  backup.freeze();
+  sim.advance(60_000);
+  backup.thaw();
+  await sim.waitFor(write);
+  sim.advance(10_000);
+  expect(backup.quorate.status().epoch).toBe(0);
+});

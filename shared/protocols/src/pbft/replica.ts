@@ -47,6 +47,7 @@ import {
   onNewView,
   onViewChange,
   onViewTimeout,
+  onWakeFromSleep,
   startViewChangeIfStalled,
   updateRequestTimer,
 } from './view-change.js';
@@ -97,6 +98,10 @@ function handle(step: PbftStepContext, event: ProcessEvent<PbftMessage>): void {
       return onSnapshotRejected(step);
     case 'snapshotSent':
       return onSnapshotSent(step, event.to);
+    case 'clockJumped':
+      // A jump of 0 means that the clock was resumed or changed speed.
+      if (event.byMs > 0) onWakeFromSleep(step);
+      return;
     // Requests arrive through the client process. Safety does not depend on clocks or links, and timers and
     // status messages ensure progress.
     case 'propose':
@@ -108,7 +113,6 @@ function handle(step: PbftStepContext, event: ProcessEvent<PbftMessage>): void {
     case 'peerDown':
     case 'connectFailed':
     case 'speedChanged':
-    case 'clockJumped':
       return;
   }
 }

@@ -188,6 +188,18 @@ export function onViewTimeout(step: PbftStepContext): void {
 }
 
 /**
+ * Restarts the timeouts of a replica whose device has slept. It could not hear the primary meanwhile, and if it
+ * left the view alone, it could not vote until the next view change.
+ */
+export function onWakeFromSleep(step: PbftStepContext): void {
+  const { state } = step;
+  state.stall = null;
+  if (state.timer === 'new-view') startTimer(step, 'new-view');
+  // `updateRequestTimer` starts it again at the end of this step.
+  else if (state.timer === 'request') stopTimer(step);
+}
+
+/**
  * Extends the short timeout of `fastViewChanges` if a full pipeline has executed meanwhile. When a whole class submits,
  * the timed request may be the last in a correct primary's queue. Extending it only once keeps a faulty primary from
  * starving a client.

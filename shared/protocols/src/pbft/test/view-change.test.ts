@@ -473,6 +473,27 @@ describe('the view timer', () => {
     expect(group.timerRemainingMs('r1', 'view')).toBe(1_000);
   });
 
+  it('restarts for a request after a sleep, but not after a change of speed', () => {
+    const group = new PbftCluster(4, { viewTimeoutMs: 1_000 });
+    group.sendRequest('client', 'r1');
+    group.nowMs += 400;
+    group.step('r1', { type: 'clockJumped', byMs: 0 });
+    expect(group.timerRemainingMs('r1', 'view')).toBe(600);
+    group.nowMs += 60_000;
+    group.step('r1', { type: 'clockJumped', byMs: 60_000 });
+    expect(group.timerRemainingMs('r1', 'view')).toBe(1_000);
+  });
+
+  it('restarts for a NEW-VIEW after a sleep', () => {
+    const group = new PbftCluster(4, { viewTimeoutMs: 1_000 });
+    group.failFirstPrimary();
+    group.settle(({ message }) => message.type !== 'newView');
+    expect(group.state('r2').timer).toBe('new-view');
+    group.nowMs += 60_000;
+    group.step('r2', { type: 'clockJumped', byMs: 60_000 });
+    expect(group.timerRemainingMs('r2', 'view')).toBe(2_000);
+  });
+
   it('is extended once, and only once, while the primary executes a backlog under fastViewChanges', () => {
     const group = new PbftCluster(4, { fastViewChanges: true, pipelineMax: 2 });
     group.sendRequest('starved', 'r1');
