@@ -113,7 +113,9 @@ function handle(step: ZabStepContext, event: ProcessEvent<ZabMessage>): void {
       );
       return;
     case 'clockJumped':
-      return onClockJumped(step);
+      // A jump of 0 means that the clock was resumed or changed speed.
+      if (event.byMs > 0) onWakeFromSleep(step);
+      return;
     // Requests arrive as messages from the client Process. ZAB detects failures with its own ticks.
     default:
       return;
@@ -135,7 +137,7 @@ function onExecuted(step: ZabStepContext, outcomes: readonly ApplyResult[]): voi
  * Restarts the failure detection timeouts after this node's machine has slept. Otherwise the node would
  * wrongly conclude that its peers had been silent.
  */
-function onClockJumped({ state: { role }, now }: ZabStepContext): void {
+function onWakeFromSleep({ state: { role }, now }: ZabStepContext): void {
   if (role.name === 'looking') role.since = now;
   else if (role.name === 'following') role.lastMessageAt = now;
   else for (const follower of Object.values(role.followers)) follower.lastMessageAt = now;

@@ -91,6 +91,15 @@ describe('a follower in the broadcast phase', () => {
     expect(getElectionReasons(a.peerDown('c'))).toEqual(['leader-gone']);
   });
 
+  test('does not restart its timeout when the cluster resumes or changes speed', () => {
+    const a = startServer();
+    synchronizeWithLeader(a, 'c', 1);
+    a.deliver('c', { type: 'newLeader', epoch: 1, index: 0 });
+    a.nowMs += 400;
+    a.step({ type: 'clockJumped', byMs: 0 });
+    expect(getElectionReasons(a.fire('tick', 1))).toEqual(['leader-silent']);
+  });
+
   test('ignores proposals with a future epoch or out-of-order zxids', () => {
     const a = startServer();
     synchronizeWithLeader(a, 'c', 2);
