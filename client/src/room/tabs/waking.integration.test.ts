@@ -12,14 +12,14 @@ test.each([
   const { quorate } = sim.host;
   await sim.waitFor(quorate.start({ protocol, options }));
   const leader = waitForLeader(sim, sim.tabs);
-  await sim.waitFor(quorate.speed.set(1 / 20));
+  await sim.waitFor(quorate.speed.set(1 / 40));
   const { epoch } = leader.quorate.status();
   const follower = getTabByIndex(tabsExcept(sim.tabs, leader), 1);
-  for (let sleep = 0; sleep < 6; sleep++) {
-    // At this speed a node checks for sleep every 5 s, so its election timeout can be due before the next check.
+  // At this speed an election timeout lasts 6 to 12 s.
+  for (const sleepMs of [1_000, 3_000, 5_000, 8_000, 15_000, 30_000, 60_000]) {
     sim.advance(5_100);
     follower.freeze();
-    sim.advance(30_000);
+    sim.advance(sleepMs);
     follower.thaw();
   }
   sim.advance(10_000);
@@ -36,7 +36,7 @@ test('pbft: a backup whose phone locks while a request is pending stays in the v
   // At this speed the backup starts its view timer after 1 s, and has prepared the request after 1.5 s.
   sim.advance(1_250);
   backup.freeze();
-  sim.advance(60_000);
+  sim.advance(10_000);
   backup.thaw();
   await sim.waitFor(write);
   sim.advance(10_000);

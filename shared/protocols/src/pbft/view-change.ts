@@ -188,7 +188,7 @@ export function onViewTimeout(step: PbftStepContext): void {
 }
 
 /**
- * Restarts the timeouts of a replica whose device has slept. It could not hear the primary meanwhile, and if it
+ * Restarts the timeouts of a replica whose device has slept. It received no messages meanwhile, and if it
  * left the view alone, it could not vote until the next view change.
  */
 export function onWakeFromSleep(step: PbftStepContext): void {

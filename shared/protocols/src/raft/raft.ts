@@ -112,7 +112,7 @@ function handle(step: RaftStepContext, event: ProcessEvent<RaftMessage>): void {
       return;
     case 'clockJumped':
       // A jump of 0 means that the clock was resumed or changed speed.
-      if (event.byMs > 0) onWakeFromSleep(step);
+      if (event.byMs > 0) onWakeFromSleep(step, event.byMs);
       return;
     // Requests arrive as messages from the client Process. Raft detects failures with its own timers.
     case 'speedChanged':
@@ -126,9 +126,16 @@ function handle(step: RaftStepContext, event: ProcessEvent<RaftMessage>): void {
   }
 }
 
-/** Makes this node a follower with no known leader after its device has slept. */
-function onWakeFromSleep(step: RaftStepContext): void {
-  if (step.state.role.name === 'leader') stepDown(step, 'clock-jumped');
+/**
+ * Forgets the leader after this node's device has slept for `sleptMs`. A leader steps down, unless the sleep was
+ * shorter than an election timeout.
+ */
+function onWakeFromSleep(step: RaftStepContext, sleptMs: number): void {
+  const { role, options } = step.state;
+  if (role.name === 'leader') {
+    if (sleptMs < options.electionTimeoutMinMs) return;
+    stepDown(step, 'clock-jumped');
+  }
   forgetLeader(step);
 }
 

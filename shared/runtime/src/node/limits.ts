@@ -74,17 +74,22 @@ export const snapshotAbandonTimeoutMs = snapshotRetryMs * (maxSnapshotRetries + 
 export const partialSnapshotRetentionMs = 120_000;
 /**
  * A node that has not run for this long is considered to have slept, which invalidates its timing
- * assumptions. In cluster ms.
+ * assumptions. In cluster ms, at a speed of at least `minSleepDetectionSpeed`.
  */
 export const sleepThresholdMs = 1_000;
+/**
+ * Slower speeds do not lengthen sleep detection any further. At 1/40, `sleepThresholdMs` would be 40 s, and a
+ * phone that was locked for less would wake with an expired election timeout.
+ */
+export const minSleepDetectionSpeed = 1 / 2;
 /**
  * How much further `Date` must advance than the monotonic clock to show that the machine has slept, in real
  * ms. Smaller differences come from rounding by the browser.
  */
 export const clockStallThresholdMs = 250;
 /**
- * Interval at which the runtime checks whether the machine slept, in real or cluster ms, whichever is longer.
- * Well below `sleepThresholdMs` at any speed.
+ * Interval at which the runtime checks whether the machine slept, in real ms. In slow motion it grows with
+ * `sleepThresholdMs`.
  */
 export const sleepCheckIntervalMs = 250;
 /**

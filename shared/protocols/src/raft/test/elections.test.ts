@@ -453,6 +453,12 @@ describe('CheckQuorum (dissertation 6.2)', () => {
     expect(cluster.state('s1')).toMatchObject({ role: { name: 'follower' }, leader: null });
   });
 
+  it('a leader stays in office after a sleep that is shorter than an election timeout', () => {
+    const cluster = createClusterWithLeader(3, { checkQuorum: true });
+    cluster.step('s1', { type: 'clockJumped', byMs: 60 });
+    expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, leader: 's1' });
+  });
+
   it('a follower stops treating the leader as active after its clock jumps', () => {
     const cluster = createClusterWithLeader(3, { checkQuorum: true });
     expect(cluster.state('s2').leaderActiveUntil).toBeGreaterThan(cluster.nowMs);

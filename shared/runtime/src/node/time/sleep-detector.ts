@@ -1,4 +1,9 @@
-import { clockStallThresholdMs, sleepCheckIntervalMs, sleepThresholdMs } from '../limits.js';
+import {
+  clockStallThresholdMs,
+  minSleepDetectionSpeed,
+  sleepCheckIntervalMs,
+  sleepThresholdMs,
+} from '../limits.js';
 import type { Clock } from '../ports.js';
 import type { CancelCallback, ClusterClock } from './cluster-clock.js';
 
@@ -32,8 +37,7 @@ export class SleepDetector {
     this.lastDateMs = dateMs;
     const { paused, speed } = this.clusterClock;
     if (paused) return;
-    // In slow motion a missed second is little cluster time, too little to invalidate timing assumptions.
-    if (passedMs * speed <= sleepThresholdMs && unseenMs <= clockStallThresholdMs) return;
+    if (passedMs * this.detectionSpeed <= sleepThresholdMs && unseenMs <= clockStallThresholdMs) return;
     this.onSleep((passedMs + unseenMs) * speed);
   }
 
@@ -53,9 +57,12 @@ export class SleepDetector {
     this.cancelWatchdog = null;
   }
 
+  private get detectionSpeed(): number {
+    return Math.max(minSleepDetectionSpeed, this.clusterClock.speed);
+  }
+
   private scheduleWatchdog(): void {
-    // The threshold is in cluster time, so an idle node in slow motion seldom has to wake up.
-    const afterMs = sleepCheckIntervalMs / Math.min(1, this.clusterClock.speed);
+    const afterMs = sleepCheckIntervalMs / Math.min(1, this.detectionSpeed);
     const cancel = this.machineClock.schedule(afterMs, () => {
       this.check();
       // The check may have caused a `stop` or a `reset`.

@@ -196,6 +196,7 @@ describe('sleep detection', () => {
   it.each([
     ['one second of cluster time', 1, sleepThresholdMs, 'sleep'],
     ['one second of cluster time in slow motion', 1 / 2, 2 * sleepThresholdMs, 'sleep'],
+    ['two real seconds at any slower speed', 1 / 32, 2 * sleepThresholdMs, 'sleep'],
     ['the rounding tolerance, if the monotonic clock stopped', 1, 250, 'sleepWithStoppedClock'],
   ] as const)('reports sleep only for a gap longer than %s', (_what, speed, ms, how) => {
     const harness = new RuntimeHarness({ nodes: 1 }).start();
