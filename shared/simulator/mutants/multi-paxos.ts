@@ -4,7 +4,6 @@ const acceptor = 'protocols/src/multi-paxos/acceptor';
 const commonLease = 'protocols/src/common/log/lease';
 const leader = 'protocols/src/multi-paxos/leader';
 const learner = 'protocols/src/multi-paxos/learner';
-const lease = 'protocols/src/multi-paxos/extensions/lease';
 const proposer = 'protocols/src/multi-paxos/proposer';
 const recovery = 'protocols/src/multi-paxos/recovery';
 const server = 'protocols/src/multi-paxos/multi-paxos';
@@ -331,7 +330,7 @@ const reads: readonly Mutant[] = [
   {
     name: 'grant-two-leases',
     description: 'A node that has granted a lease supports no other leader until the lease expires.',
-    edits: [{ file: lease, find: 'isCandidateBlockedByLease(candidate, grant, now)', replace: 'false' }],
+    edits: [{ file: acceptor, find: 'isCandidateBlockedByLease(candidate, grant, now)', replace: 'false' }],
     nodes: 3,
     maxSeeds: 2000,
     foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
@@ -355,7 +354,7 @@ const reads: readonly Mutant[] = [
     name: 'lost-link-ends-the-lease',
     description: 'A lease does not end when the link to its holder closes.',
     edits: [
-      { file: lease, find: 'if (!state.options.leaseReads && state.grant', replace: 'if (state.grant' },
+      { file: server, find: 'if (!state.options.leaseReads && state.grant', replace: 'if (state.grant' },
     ],
     nodes: 3,
     maxSeeds: 3000,

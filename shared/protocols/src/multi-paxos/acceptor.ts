@@ -4,6 +4,7 @@ import {
   getBallotOwner,
   getStaggeredTimeout,
   grantLease,
+  isCandidateBlockedByLease,
   lastIndex,
   recordLeaderClockSpeed,
   sendWhenDurable,
@@ -17,7 +18,6 @@ import {
   type NodeId,
   nextInt,
 } from '../core/index.js';
-import { mustRejectCandidate } from './extensions/lease.js';
 import { fetchMissingChosenValues, learnFromAcceptedValues } from './learner.js';
 import {
   type Accept,
@@ -204,4 +204,13 @@ function refuse(step: MultiPaxosStepContext, to: NodeId, ballot: Epoch): void {
   const { promised } = step.state;
   addTraceNote(step, 'ballot-refused', { to, ballot, promised });
   sendMessage(step, to, { type: 'refused', ballot, promised });
+}
+
+/**
+ * Returns whether this server must reject `candidate` because another leader is active. This stops a
+ * rejoining server from disrupting the cluster.
+ */
+export function mustRejectCandidate({ state, now }: MultiPaxosStepContext, candidate: NodeId): boolean {
+  const { grant, self, role } = state;
+  return role.name === 'leading' ? candidate !== self : isCandidateBlockedByLease(candidate, grant, now);
 }

@@ -8,6 +8,7 @@ import {
   changeClockSpeed,
   endLease,
   markWritesDurable,
+  noLeaseGrant,
   recordAppliedEntries,
 } from '../common/log/index.js';
 import {
@@ -19,7 +20,6 @@ import {
   unreachable,
 } from '../core/index.js';
 import { onAccept, onHeartbeat, onPrepare, resetElectionTimer } from './acceptor.js';
-import { onLeaderLinkDown } from './extensions/lease.js';
 import { onAccepted, onClientRequests, onHeartbeatAck, onHeartbeatTimeout } from './leader.js';
 import {
   applyChosenValues,
@@ -181,4 +181,13 @@ function onServerMessage(step: MultiPaxosStepContext, from: NodeId, message: Ser
     default:
       return unreachable(message);
   }
+}
+
+/**
+ * Forgets the leader when the link to it goes down. If lease reads are on, this server still honours the
+ * leader's lease, because the leader may still be serving reads.
+ */
+function onLeaderLinkDown({ state }: MultiPaxosStepContext, peer: NodeId): void {
+  if (state.leader === peer) state.leader = null;
+  if (!state.options.leaseReads && state.grant.holder === peer) state.grant = noLeaseGrant;
 }

@@ -8,8 +8,7 @@ import {
   sendWhenDurable,
 } from '../common/log/index.js';
 import { addTraceNote, type Index, majority, mayAdoptPeerCounter, type NodeId } from '../core/index.js';
-import { raisePromisedBallot, resetElectionTimer, stepDown } from './acceptor.js';
-import { mustRejectCandidate } from './extensions/lease.js';
+import { mustRejectCandidate, raisePromisedBallot, resetElectionTimer, stepDown } from './acceptor.js';
 import { beginLeading } from './leader.js';
 import { fetchMissingChosenValues } from './learner.js';
 import type { BallotRefusedMessage, PromiseMessage, Proposal } from './messages.js';
