@@ -1,9 +1,9 @@
 import type { Mutant, MutantList } from './mutant.js';
 
 const acceptor = 'protocols/src/multi-paxos/acceptor';
-const commonLease = 'protocols/src/common/log/lease';
 const leader = 'protocols/src/multi-paxos/leader';
 const learner = 'protocols/src/multi-paxos/learner';
+const lease = 'protocols/src/multi-paxos/extensions/lease';
 const proposer = 'protocols/src/multi-paxos/proposer';
 const recovery = 'protocols/src/multi-paxos/recovery';
 const server = 'protocols/src/multi-paxos/multi-paxos';
@@ -278,21 +278,19 @@ const leaseTimingMutants: readonly Mutant[] = [
   {
     name: 'grant-ignores-leader-speed',
     description: "A grant lasts an election timeout at the leader's speed, even on a faster clock.",
-    edits: [{ file: commonLease, find: 'Math.max(1, speed.factor / leaderSpeed.factor)', replace: '1' }],
+    edits: [{ file: lease, find: 'Math.max(1, speed.factor / leaderSpeed.factor)', replace: '1' }],
     ...leaseTimingSearch,
   },
   {
     name: 'restart-forgets-leader-speed',
     description: 'A restarted follower waits for any lease that it granted to expire at the leader’s speed.',
-    edits: [{ file: commonLease, find: 'if (stored !== undefined)', replace: 'if (false)' }],
+    edits: [{ file: lease, find: 'if (stored !== undefined)', replace: 'if (false)' }],
     ...leaseTimingSearch,
   },
   {
     name: 'lease-read-while-paused',
     description: 'A paused leader serves no read from its lease.',
-    edits: [
-      { file: commonLease, find: '!isPaused && holdsLease(lease, now)', replace: 'holdsLease(lease, now)' },
-    ],
+    edits: [{ file: lease, find: '!isPaused && holdsLease(lease, now)', replace: 'holdsLease(lease, now)' }],
     ...leaseTimingSearch,
   },
 ];
@@ -373,7 +371,7 @@ const reads: readonly Mutant[] = [
     description: 'A lease is shorter than the granted period by the maximum clock drift.',
     edits: [
       {
-        file: commonLease,
+        file: lease,
         find: 'return electionTimeoutMinMs / (1 + clockDriftPercent / 100);',
         replace: 'return electionTimeoutMinMs * (1 + clockDriftPercent / 100);',
       },
@@ -424,7 +422,7 @@ const reads: readonly Mutant[] = [
   {
     name: 'shorter-timeout-shortens-grant',
     description: 'A follower that shortens its timeouts still honours the whole lease that it has granted.',
-    edits: [{ file: commonLease, find: 'if (remaining > 0)', replace: 'if (false)' }],
+    edits: [{ file: lease, find: 'if (remaining > 0)', replace: 'if (false)' }],
     nodes: 3,
     maxSeeds: 3000,
     foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],

@@ -1,12 +1,8 @@
 import { notifyLocalClientOfLeader, respondWithRetryToAllPending } from '../common/client/index.js';
 import {
-  type ClockSpeed,
   getBallotOwner,
   getStaggeredTimeout,
-  grantLease,
-  isCandidateBlockedByLease,
   lastIndex,
-  recordLeaderClockSpeed,
   sendWhenDurable,
   writeHardState,
 } from '../common/log/index.js';
@@ -18,6 +14,12 @@ import {
   type NodeId,
   nextInt,
 } from '../core/index.js';
+import {
+  type ClockSpeed,
+  grantLease,
+  isCandidateBlockedByLease,
+  recordLeaderClockSpeed,
+} from './extensions/lease.js';
 import { fetchMissingChosenValues, learnFromAcceptedValues } from './learner.js';
 import {
   type Accept,

@@ -9,18 +9,20 @@ import {
   respondWithRetry,
 } from '../common/client/index.js';
 import {
-  canReadByLease,
   completeReadIndexRound,
-  computeLeaseDurationMs,
-  extendLease,
-  getClockSpeedAnnouncement,
   lastIndex,
-  recordHeartbeatRoundStart,
   serveReadsUnderLease,
   startReadRound,
 } from '../common/log/index.js';
 import { type Index, majority, type NodeId } from '../core/index.js';
 import { resetElectionTimer, stepDown } from './acceptor.js';
+import {
+  canReadByLease,
+  computeLeaseDurationMs,
+  extendLease,
+  getClockSpeedAnnouncement,
+  recordHeartbeatRoundStart,
+} from './extensions/lease.js';
 import { appendChosenValue, applyChosenValues } from './learner.js';
 import { type Accepted, getValueSizeBytes, type HeartbeatAck, type SlotValue } from './messages.js';
 import {

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { type ClientMessage, clientMessageSchemas, commandSchema } from '../common/client/index.js';
-import { type ClockSpeed, clockSpeedSchema } from '../common/log/index.js';
 import { CounterSchema, createMessageParser, type Epoch, type Index } from '../core/index.js';
+import { type ClockSpeed, clockSpeedSchema } from './extensions/lease.js';
 import { maxValuesPerMessage } from './options.js';
 
 /**

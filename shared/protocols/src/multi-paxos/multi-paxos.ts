@@ -3,14 +3,7 @@ import {
   respondToAppliedWrites,
   respondWithReadResult,
 } from '../common/client/index.js';
-import {
-  blockElectionsForLeaseDuration,
-  changeClockSpeed,
-  endLease,
-  markWritesDurable,
-  noLeaseGrant,
-  recordAppliedEntries,
-} from '../common/log/index.js';
+import { markWritesDurable, recordAppliedEntries } from '../common/log/index.js';
 import {
   type ApplyResult,
   type Effect,
@@ -20,6 +13,12 @@ import {
   unreachable,
 } from '../core/index.js';
 import { onAccept, onHeartbeat, onPrepare, resetElectionTimer } from './acceptor.js';
+import {
+  blockElectionsForLeaseDuration,
+  changeClockSpeed,
+  endLease,
+  noLeaseGrant,
+} from './extensions/lease.js';
 import { onAccepted, onClientRequests, onHeartbeatAck, onHeartbeatTimeout } from './leader.js';
 import {
   applyChosenValues,

@@ -1,14 +1,7 @@
-import {
-  createLeaderPendingRequests,
-  createLease,
-  lastIndex,
-  nextBallot,
-  noLeaseGrant,
-  recordLeaderClockSpeed,
-  sendWhenDurable,
-} from '../common/log/index.js';
+import { createLeaderPendingRequests, lastIndex, nextBallot, sendWhenDurable } from '../common/log/index.js';
 import { addTraceNote, type Index, majority, mayAdoptPeerCounter, type NodeId } from '../core/index.js';
 import { mustRejectCandidate, raisePromisedBallot, resetElectionTimer, stepDown } from './acceptor.js';
+import { createLease, noLeaseGrant, recordLeaderClockSpeed } from './extensions/lease.js';
 import { beginLeading } from './leader.js';
 import { fetchMissingChosenValues } from './learner.js';
 import type { BallotRefusedMessage, PromiseMessage, Proposal } from './messages.js';

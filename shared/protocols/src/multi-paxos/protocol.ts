@@ -5,8 +5,9 @@ import {
   leaderBasedClientProcess,
   permittedClientMessageSenders,
 } from '../common/client/index.js';
-import { canReadByLease, getLeaseClockAssumptions, leaseReadTraceCode } from '../common/log/index.js';
+import { leaseReadTraceCode } from '../common/log/index.js';
 import type { MessageDisplayInfo, PermittedSenderTable, Protocol } from '../core/index.js';
+import { canReadByLease, getLeaseClockAssumptions } from './extensions/lease.js';
 import { multiPaxosManifest } from './manifest.js';
 import { type MultiPaxosMessage, type Proposal, parseMessage, type SlotProposal } from './messages.js';
 import { multiPaxosServer } from './multi-paxos.js';

@@ -1,13 +1,7 @@
 import * as v from 'valibot';
-import {
-  appendEntry,
-  lastIndex,
-  recoverLeaderClockSpeed,
-  resetLog,
-  resetToSnapshot,
-  restoreEntries,
-} from '../common/log/index.js';
+import { appendEntry, lastIndex, resetLog, resetToSnapshot, restoreEntries } from '../common/log/index.js';
 import { CounterSchema, type DiskContents } from '../core/index.js';
+import { recoverLeaderClockSpeed } from './extensions/lease.js';
 import { estimateEntryBytes } from './learner.js';
 import { proposalSchema, slotProposalSchema } from './messages.js';
 import { getSlotStorageKey, type MultiPaxosState, promisedBallotStorageKey } from './state.js';

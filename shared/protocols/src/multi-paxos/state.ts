@@ -1,12 +1,9 @@
 import {
   createDurabilityTracker,
-  createLeaseState,
   createLog,
   createLogApplyProgress,
   type DurabilityTracker,
   type LeaderPendingRequests,
-  type Lease,
-  type LeaseState,
   type Log,
   type LogApplyProgress,
 } from '../common/log/index.js';
@@ -21,6 +18,7 @@ import {
   type RandomState,
   seedRandom,
 } from '../core/index.js';
+import { createLeaseState, type Lease, type LeaseState } from './extensions/lease.js';
 import type { MultiPaxosMessage, PromiseMessage, Proposal, SlotProposal, SlotValue } from './messages.js';
 import type { MultiPaxosOptions } from './options.js';
 

@@ -2,7 +2,6 @@
 export * from './apply-state.js';
 export * from './ballots.js';
 export * from './durability.js';
-export * from './lease.js';
 export * from './log.js';
 export * from './reads.js';
 export * from './staggered-timeout.js';

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { type DurabilityTracker, writeHardState } from '../../common/log/index.js';
 import {
   type ClockAssumptions,
   CounterSchema,
@@ -8,7 +9,6 @@ import {
   minClusterSpeed,
   type NodeId,
 } from '../../core/index.js';
-import { type DurabilityTracker, writeHardState } from './durability.js';
 
 export type LeaseOptions = {
   readonly leaseReads: boolean;
@@ -114,7 +114,7 @@ const leaderSpeedSchema = v.strictObject({ ...clockSpeedSchema.entries, epoch: C
 export const leaderSpeedStorageKey = 'leaderSpeed';
 
 /**
- * The state that every server, leader or follower, keeps for leader leases. README.md explains why leases
+ * The state that every server, leader or follower, keeps for leader leases. ../README.md explains why leases
  * stay safe when the user slows or pauses a clock.
  */
 export type LeaseState = {

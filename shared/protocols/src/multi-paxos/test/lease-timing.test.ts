@@ -1,7 +1,8 @@
 import { getLeaseInvariants } from '@quorate/checkers/common/invariants.js';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { type DiskContents, type Effect, emptyDisk } from '../../../core/index.js';
+import { createDurabilityTracker, leaseReadTraceCode } from '../../common/log/index.js';
+import { type DiskContents, type Effect, emptyDisk } from '../../core/index.js';
 import {
   blockElectionsForLeaseDuration,
   type ClockSpeed,
@@ -9,7 +10,6 @@ import {
   changeClockSpeed,
   clockSpeedSchema,
   computeLeaseDurationMs,
-  createDurabilityTracker,
   createLease,
   createLeaseState,
   endLease,
@@ -20,11 +20,10 @@ import {
   holdsLease,
   isCandidateBlockedByLease,
   type LeaseOptions,
-  leaseReadTraceCode,
   recordHeartbeatRoundStart,
   recordLeaderClockSpeed,
   recoverLeaderClockSpeed,
-} from '../index.js';
+} from '../extensions/lease.js';
 
 test('a leader’s lease starts when the latest heartbeat that a quorum acknowledged was sent', () => {
   const lease = createLease();
