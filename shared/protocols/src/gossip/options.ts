@@ -75,11 +75,6 @@ export type GossipOptions = {
   readonly fanOutMax: number;
   /** In slow motion, the time from the first to the last copy that the origin sends. With 0, all leave at once. */
   readonly staggerMs: number;
-  /**
-   * With the `fifo` option, how long an out-of-order message waits for the missing earlier ones before they
-   * are skipped permanently.
-   */
-  readonly fifoGapMs: number;
 } & Limits<typeof limits>;
 
 /** Minimum anti-entropy interval. At shorter intervals, digests would make up most of the traffic. */
@@ -116,11 +111,15 @@ export const optionSpecs = {
   fanOutExtra: { defaultValue: 3, min: 0, max: 32 },
   fanOutMax: { defaultValue: 0, min: 0, max: 64 },
   staggerMs: { defaultValue: 0, min: 0, max: 1_000 },
-  fifoGapMs: { defaultValue: 30_000, min: 1_000, max: 60_000 },
 } as const;
 
 /** Limits that only the simulator and tests change. */
 export const limits = {
+  /**
+   * With the `fifo` option, how long an out-of-order message waits for the missing earlier ones before they
+   * are skipped permanently.
+   */
+  fifoGapMs: { defaultValue: 30_000, min: 1_000, max: 60_000 },
   /** Messages stored for peers that request them. */
   storedMessagesMax: { defaultValue: 4_096, min: 16, max: 65_536 },
   /** Total size of the stored payloads. */
