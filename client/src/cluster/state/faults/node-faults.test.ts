@@ -1,4 +1,4 @@
-import { computeLeaseDurationMs } from '@quorate/protocols/common/log';
+import { computeLeaseDurationMs } from '@quorate/protocols/multi-paxos/extensions/lease.js';
 import { expect, test } from 'vitest';
 import { speedSteps } from '../../../workbench/setup/speed.js';
 import { createLeaseBreakingClockFault } from './node-faults.js';
