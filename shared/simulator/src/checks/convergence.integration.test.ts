@@ -4,10 +4,12 @@ import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../testing/runtime/index.js';
 import { startSeedCluster } from '../../testing/seed-cluster.js';
 import { perfectNetwork } from '../cluster/network.js';
+import { sampleFaultBudget } from '../faults/budget.js';
 import { faultKinds } from '../faults/fault-kinds.js';
 import { runSeedSimulation } from '../seeds/run-seed.js';
 import { simulatedProtocols } from '../simulated.js';
 import type { SimulatedProtocol } from '../verification.js';
+import { LogWorkload } from '../workloads/log-workload.js';
 import { StoreClients } from '../workloads/store-clients.js';
 
 const idle = {
@@ -38,11 +40,21 @@ describe('the convergence check', () => {
   });
 
   test('lets a Raft leader that appends no no-op wait for a request', () => {
-    const run = (protocol: SimulatedProtocol) =>
-      runSeedSimulation({ protocol, nodes: 5, seed: 7_400_389, steps: 4_000, faults: new Set(faultKinds) });
+    const checkAfterRestart = (protocol: SimulatedProtocol) => {
+      const protocolOptions = protocol.parseOptions({ leaderNoOp: 'on-demand' });
+      const cluster = startSeedCluster(protocol, 3, { protocolOptions });
+      const workload = new LogWorkload(cluster, idle, seedRandom(1));
+      cluster.run(1_000);
+      new StoreClients(cluster, idle, seedRandom(1)).writeOnce(cluster.node('node1'), () => undefined);
+      cluster.run(2_000);
+      // The commit index is not stored, so no node remembers that the write was committed.
+      for (const node of cluster.nodes) cluster.crash(node, 0);
+      for (const node of cluster.nodes) node.start();
+      return workload.check(sampleFaultBudget(1, cluster.options.nodes), []);
+    };
     const { raft } = simulatedProtocols;
-    expect(run({ ...raft, needsRequestToConverge: () => false })).toMatchObject({ invariant: 'convergence' });
-    expect(run(raft)).toMatchObject({ verdict: 'clean', reason: '' });
+    expect(checkAfterRestart({ ...raft, needsRequestToConverge: () => false }).invariant).toBe('convergence');
+    expect(checkAfterRestart(raft)).toMatchObject({ verdict: 'clean', reason: '' });
   });
 
   test('passes for a PBFT seed in which a replica used to stay behind', () => {
