@@ -104,6 +104,57 @@ it('opens a room and gives every member the same member list', async () => {
   expect(ann.lists).toEqual([['ann'], ['ann', 'ben']]);
 });
 
+it.each([{ shouldJoin: true }, { shouldJoin: false }])(
+  'gives the full member list to each of twelve tabs that join at once (shouldJoin: $shouldJoin)',
+  async (change) => {
+    const { url } = await startServer();
+    const ann = createTab(url);
+    const { code } = await host(ann.signaling);
+    const tabs = Array.from({ length: 12 }, () => createTab(url).signaling);
+    await Promise.all(tabs.map((tab, i) => join(tab, code, `tab${i}`, change)));
+    await eventually(() => expect(ann.signaling.members).toHaveLength(13));
+    const everyone = names(ann.signaling).toSorted();
+    for (const tab of tabs) await eventually(() => expect(names(tab).toSorted()).toEqual(everyone));
+  },
+);
+
+it('keeps the joins, departures and policies that overtake the response to its application', async () => {
+  const [ann, ben] = [new TestMember('ann'), new TestMember('ben')];
+  const { policy } = ann.createRoom('maple-otter-42');
+  const newerPolicy = ann.signPolicy(policy, { removed: [idOf('cat')] });
+  const toMember = (name: string) => ({ ...new TestMember(name).applicant, admittedMs: 1 });
+  const toRoom = (members: string[]) => ({
+    ok: true,
+    code: policy.code,
+    members: members.map(toMember),
+    iceServers: [],
+  });
+  const io = new Server(0);
+  onTestFinished(() => io.close());
+  const presented: unknown[] = [];
+  let isPolicyChanging = false;
+  io.on('connection', (socket) => {
+    socket.on('apply', (_request, answer) => {
+      socket.emit('memberLeft', { nodeId: idOf('cat'), reason: 'left' });
+      socket.emit('memberJoined', toMember('dan'));
+      if (isPolicyChanging) socket.emit('policy', newerPolicy);
+      answer({ ok: true, ...ann.admit(policy, ben.applicant), joined: toRoom(['ann', 'cat', 'ben']) });
+    });
+    socket.on('join', (request, answer) => {
+      presented.push(request.policy);
+      answer(toRoom(['ann', 'ben', 'dan']));
+    });
+  });
+  const joinAsBen = () =>
+    join(createTab(urlOf(io.httpServer)).signaling, policy.code, 'ben', { shouldJoin: true });
+  expect(names(await joinAsBen())).toEqual(['ann', 'ben', 'dan']);
+  expect(presented).toEqual([]);
+  // Nothing subscribes to policies before the join. A real server answers an outdated policy with the newer one.
+  isPolicyChanging = true;
+  await joinAsBen();
+  expect(presented).toEqual([policy]);
+});
+
 it("delivers each signaling message together with its sender's id", async () => {
   const { url } = await startServer();
   const { ann, ben } = await openRoom(url);

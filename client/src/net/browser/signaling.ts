@@ -1,3 +1,4 @@
+import { evictOldest } from '@quorate/protocols/core';
 import {
   type AdmissionDecision,
   type Applicant,
@@ -21,6 +22,7 @@ import {
   RoomResponseSchema,
   SignalEventSchema,
   SignalRequestSchema,
+  signalingLimits,
 } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { Listeners } from '../mesh/listeners.js';
@@ -60,6 +62,11 @@ const policyIntervalMs = 1_000;
 export class SignalingClient {
   readonly #connection: SignalingConnection;
   readonly #members = new Map<string, Member>();
+  /**
+   * The joins and departures (null) since this tab last asked to join. They can overtake the server's response,
+   * whose member list is then already out of date.
+   */
+  readonly #memberChanges = new Map<string, Member | null>();
   readonly #memberListeners = new Listeners<[readonly Member[]]>();
   readonly #signalListeners = new Listeners<[from: string, generation: number, data: Json]>();
   readonly #policyListeners = new Listeners<[RoomPolicy]>();
@@ -172,10 +179,13 @@ export class SignalingClient {
   async apply(application: Omit<ApplyRequest, 'proof'>): Promise<Extract<ApplyResponse, { ok: true }>> {
     await this.#connection.connect();
     const request = { ...application, proof: await this.#prove() };
+    const earlierPolicy = this.#serverPolicy;
+    this.#memberChanges.clear();
     const response = await this.#connection.request('ticket', ApplyResponseSchema, (socket) =>
       socket.emitWithAck('apply', request),
     );
-    if (response.ticket !== null && response.joined?.ok) {
+    // If a policy has overtaken the response, `join` must make the server send it again.
+    if (response.ticket !== null && response.joined?.ok && this.#serverPolicy === earlierPolicy) {
       this.#serverPolicy = response.policy;
       this.#joinedOnApply = this.#onJoined(
         { ticket: response.ticket, policy: response.policy },
@@ -372,14 +382,10 @@ export class SignalingClient {
     this.#connection.on('signal', SignalEventSchema, ({ from, generation, data }) =>
       this.#signalListeners.emit(from, generation, data),
     );
-    this.#connection.on('memberJoined', MemberJoinedSchema, (member) => {
-      this.#members.set(member.nodeId, member);
-      this.#memberListeners.emit(this.members);
-    });
-    this.#connection.on('memberLeft', MemberLeftSchema, ({ nodeId }) => {
-      this.#members.delete(nodeId);
-      this.#memberListeners.emit(this.members);
-    });
+    this.#connection.on('memberJoined', MemberJoinedSchema, (member) =>
+      this.#onMemberChange(member.nodeId, member),
+    );
+    this.#connection.on('memberLeft', MemberLeftSchema, ({ nodeId }) => this.#onMemberChange(nodeId, null));
     this.#connection.on('iceServers', IceServersSchema, (iceServers) => {
       this.#iceServers = iceServers;
     });
@@ -405,6 +411,18 @@ export class SignalingClient {
     });
   }
 
+  #onMemberChange(nodeId: string, member: Member | null): void {
+    this.#memberChanges.set(nodeId, member);
+    evictOldest(this.#memberChanges, signalingLimits.maxMembers);
+    this.#setMember(nodeId, member);
+    this.#memberListeners.emit(this.members);
+  }
+
+  #setMember(nodeId: string, member: Member | null): void {
+    if (member === null) this.#members.delete(nodeId);
+    else this.#members.set(nodeId, member);
+  }
+
   /** Rejoins the room on a new connection. */
   async #rejoin(membership: Credentials): Promise<void> {
     this.#connection.setState('connecting');
@@ -426,6 +444,7 @@ export class SignalingClient {
 
   #requestJoin({ ticket, policy }: Credentials, proof: MembershipProof): Promise<SignalingRoomInfo> {
     this.#serverPolicy = policy;
+    this.#memberChanges.clear();
     return this.#connection.request('room', RoomResponseSchema, (socket) =>
       socket.emitWithAck('join', { ticket, policy, proof }),
     );
@@ -449,6 +468,7 @@ export class SignalingClient {
     this.#iceServers = room.iceServers;
     this.#members.clear();
     for (const member of room.members) this.#members.set(member.nodeId, member);
+    for (const [nodeId, member] of this.#memberChanges) this.#setMember(nodeId, member);
     this.#connection.setState('online');
     this.#memberListeners.emit(this.members);
     this.presentPolicy();
