@@ -64,22 +64,21 @@ const layers = {
     ['curriculum.ts'],
   ],
   'client/src/room/': [
-    ['monitor'],
-    ['document'],
-    ['changes'],
-    ['replication'],
-    ['tabs'],
-    ['admission', 'control-plane'],
-    ['trace'],
-    ['tunnels'],
-    ['links'],
-    ['data-plane', 'groups'],
-    ['remote-commands'],
-    ['byzantine', 'polls', 'quotas', 'spares'],
-    ['runs'],
+    ['state'],
+    ['members'],
+    ['transport'],
+    ['observation'],
+    ['node'],
+    ['groups'],
     ['upkeep'],
     ['api', 'browser'],
   ],
+  'client/src/room/state/': [['document'], ['changes'], ['replication']],
+  'client/src/room/members/': [['tabs'], ['admission']],
+  'client/src/room/transport/': [['control-plane'], ['tunnels'], ['links']],
+  'client/src/room/observation/': [['monitor'], ['trace']],
+  'client/src/room/node/': [['data-plane'], ['remote-commands'], ['byzantine', 'quotas']],
+  'client/src/room/upkeep/': [['spares'], ['runs']],
 };
 
 /** Tests may import from any layer. */
@@ -92,7 +91,7 @@ const graderUsers = [
   '^client/src/app/(connection/send-program|editor-main|playground/draft-protocol)',
   '^client/src/browser/sandbox-engine',
   '^client/src/node/worker/program',
-  '^client/src/room/monitor/assignment-code',
+  '^client/src/room/observation/monitor/assignment-code',
 ];
 
 /**

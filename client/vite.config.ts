@@ -16,7 +16,7 @@ const commonModules =
   /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/\w+\/src\/(?:core|encoding|util|wire)\/|\/manifest\.ts$|client\/src\/(?:api\/(?:error|limits)|net\/framing\/send-queue|node\/keys\/keys|node\/disk\/(?:database|opfs-folder))\.ts$|\/(?:commands\/(?:command|bounds)|store\/command-text|node\/(?:limits|options)|breakpoint|trace\/(?:kinds|events|limits)|evidence\/signed|statement|message-steps|faults\/(?:faults|strategies|byzantine|manual-play)|reply)\.ts$/;
 /** Modules of the first download that only the page needs, and that would otherwise each get a small chunk. */
 const pageModules =
-  /node_modules\/@?preact\/|client\/src\/(?:api\/(?:labs|seating)|room\/document\/(?:document|breakpoints|lesson)|room\/(?:done-callback|tabs\/signed-broadcast)|ui\/text\/language|net\/(?:types|mesh\/listeners|signaling\/signals))\.ts$/;
+  /node_modules\/@?preact\/|client\/src\/(?:api\/(?:labs|seating)|room\/state\/document\/(?:document|breakpoints|lesson)|room\/(?:state\/done-callback|members\/tabs\/signed-broadcast)|ui\/text\/language|net\/(?:types|mesh\/listeners|signaling\/signals))\.ts$/;
 
 /** Modules that connect to the signaling server. They must not import the other chunks. */
 const headStartModules =

@@ -2,7 +2,7 @@ import { type BrowserContext, expect } from '@playwright/test';
 import { maxCounter } from '@quorate/protocols/core';
 import { encodeValue } from '@quorate/protocols/encoding';
 import { encodeFrame, type Frame, frameVersion, maxFrameBytes } from '@quorate/runtime/wire';
-import { controlPlaneVersion } from '../../client/src/room/control-plane/messages.js';
+import { controlPlaneVersion } from '../../client/src/room/transport/control-plane/messages.js';
 import { HostileTab } from '../support/hostile.js';
 import { test } from '../support/live.js';
 import { openPanel, showCluster } from '../support/screens/cluster-view.js';

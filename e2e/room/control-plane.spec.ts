@@ -1,9 +1,9 @@
 import { expect, type Page } from '@playwright/test';
 import { createObserverIdentity } from '../../client/src/node/index.js';
 import { createSigner } from '../../client/src/room/browser/signatures.js';
-import { createRoomDocument, type RoomDocument } from '../../client/src/room/document/document.js';
-import { signFirstDocumentVersion } from '../../client/src/room/document/sign-document.js';
-import type { SignedDocument, Signer } from '../../client/src/room/document/signed.js';
+import { createRoomDocument, type RoomDocument } from '../../client/src/room/state/document/document.js';
+import { signFirstDocumentVersion } from '../../client/src/room/state/document/sign-document.js';
+import type { SignedDocument, Signer } from '../../client/src/room/state/document/signed.js';
 import { HostileTab } from '../support/hostile.js';
 import { test } from '../support/live.js';
 import { getActionBar, showRoom } from '../support/screens/cluster-view.js';

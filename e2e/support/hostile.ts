@@ -3,7 +3,7 @@ import { maxCounter } from '@quorate/protocols/core';
 import { encodeValue } from '@quorate/protocols/encoding';
 import { deflate } from '@quorate/runtime/wire';
 import { isTransportSwitchFrame } from '../../client/src/net/paths/transport-switch.js';
-import { controlPlaneVersion } from '../../client/src/room/control-plane/messages.js';
+import { controlPlaneVersion } from '../../client/src/room/transport/control-plane/messages.js';
 import { type Tab, waitForJoin } from './tabs.js';
 
 declare global {

@@ -12,9 +12,9 @@ import { mountNetworkCheck, type NetworkCheckPage } from '../classroom/network-c
 import { SignalingClient } from '../net/index.js';
 import { createObserverIdentity } from '../node/index.js';
 import { loadPreference, savePreference } from '../preferences.js';
-import { signTicket } from '../room/admission/issue-ticket.js';
 import { createNodeIdOwnershipProver, createSigner } from '../room/browser/signatures.js';
-import { createRoomDocument } from '../room/document/document.js';
+import { createRoomDocument } from '../room/state/document/document.js';
+import { signTicket } from '../room/upkeep/issue-ticket.js';
 import { getAppElement } from '../ui/mount-page.js';
 import { parseRoute, type Route, setCurrentFolder } from '../ui/platform/routes.js';
 import { canKeepScreenOn, keepScreenAwake } from '../ui/platform/wake-lock.js';

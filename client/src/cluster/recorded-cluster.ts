@@ -3,8 +3,8 @@ import { findManifest } from '@quorate/protocols/manifest';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import type { ClusterStatus, NodeInfo, SafetyReport } from '../api/types.js';
 import { wallNowMs } from '../browser/wall-clock.js';
-import { idleStatus, ObservedRun } from '../room/monitor/observed-run.js';
-import { SafetyMonitor } from '../room/monitor/safety-monitor.js';
+import { idleStatus, ObservedRun } from '../room/observation/monitor/observed-run.js';
+import { SafetyMonitor } from '../room/observation/monitor/safety-monitor.js';
 import type { Cluster } from './cluster.js';
 import { isTraceEvent, type RecordedRun } from './recordings/recorded-run.js';
 

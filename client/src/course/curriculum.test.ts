@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { getModel } from '../../testing/lab-fuzzer/models.js';
 import { solutions } from '../../testing/labs/solutions.js';
 import { experimentStep, extractFunction } from '../activities/lesson/lesson.js';
-import { maxScenes } from '../room/document/lesson.js';
+import { maxScenes } from '../room/state/document/lesson.js';
 import { course, findLesson, labs, units } from './curriculum.js';
 
 it('gives every lesson its own id', () => {

@@ -27,6 +27,15 @@ import {
 import { decodeLinkMessage, encodeLinkMessage } from '../net/mesh/link-messages.js';
 import { decodeForwardingMessage, encodeForwardingMessage } from '../net/signaling/forwarding-messages.js';
 import { parseSignal } from '../net/signaling/signals.js';
+import { encodeTraceRequest, readTraceMessage } from './observation/trace/trace-messages.js';
+import { TraceReader } from './observation/trace/trace-reader.js';
+import { TraceStore } from './observation/trace/trace-store.js';
+import {
+  decodeDocumentVersion,
+  InvalidDocumentVersionError,
+  type SignedDocument,
+  verifyDocumentSignatures,
+} from './state/document/signed.js';
 import {
   ControlMessageError,
   controlPlaneVersion,
@@ -34,16 +43,7 @@ import {
   encodeControlMessage,
   encodeRejectionNotice,
   readRejectionNotice,
-} from './control-plane/messages.js';
-import {
-  decodeDocumentVersion,
-  InvalidDocumentVersionError,
-  type SignedDocument,
-  verifyDocumentSignatures,
-} from './document/signed.js';
-import { encodeTraceRequest, readTraceMessage } from './trace/trace-messages.js';
-import { TraceReader } from './trace/trace-reader.js';
-import { TraceStore } from './trace/trace-store.js';
+} from './transport/control-plane/messages.js';
 
 const [seed = 1] = listSeeds([1], 1);
 const count = isSweep ? 50_000 : 1_500;

@@ -1,12 +1,18 @@
-export { Admission, verifyPolicy } from './admission/admission.js';
-export { StoredMembersSchema } from './admission/admitted-members.js';
 export { promisify } from './api/async-commands.js';
 export { createConsoleApi } from './api/console.js';
 export { Quorate } from './api/quorate.js';
-export { ByzantineRecordsSchema, emptyByzantineRecords } from './byzantine/byzantine-records.js';
-export { createRoomDocument, type RoomDocument } from './document/document.js';
-export { getHostFingerprint, isValidHostFingerprint } from './document/host-key.js';
-export { WordingSchema } from './document/lesson.js';
+export { Admission, verifyPolicy } from './members/admission/admission.js';
+export { StoredMembersSchema } from './members/admission/admitted-members.js';
+export { chooseActingTabs } from './members/tabs/acting-tab.js';
+export { assignUniqueNames, checkDisplayName } from './members/tabs/names.js';
+export { type StoredTab, StoredTabSchema } from './members/tabs/roster.js';
+export { ByzantineRecordsSchema, emptyByzantineRecords } from './node/byzantine/byzantine-records.js';
+export { Room } from './room.js';
+export type { PageEnvironment, SpareLaunch } from './room-options.js';
+export { RoomSignals } from './room-signals.js';
+export { createRoomDocument, type RoomDocument } from './state/document/document.js';
+export { getHostFingerprint, isValidHostFingerprint } from './state/document/host-key.js';
+export { WordingSchema } from './state/document/lesson.js';
 export {
   compareDocumentVersions,
   decodeDocumentVersion,
@@ -15,12 +21,9 @@ export {
   SignedDocumentSchema,
   type Signer,
   verifyDocumentSignatures,
-} from './document/signed.js';
-export { countSpares, spareNames } from './document/spares.js';
-export { emptyStoredGroups, StoredGroupsSchema } from './replication/group-report.js';
-export { Room } from './room.js';
-export type { PageEnvironment, SpareLaunch } from './room-options.js';
-export { RoomSignals } from './room-signals.js';
+} from './state/document/signed.js';
+export { countSpares, spareNames } from './state/document/spares.js';
+export { emptyStoredGroups, StoredGroupsSchema } from './state/replication/group-report.js';
 export {
   emptyStoredAnswers,
   emptyStoredRecovery,
@@ -28,6 +31,3 @@ export {
   StoredPollAnswersSchema,
   StoredRecoverySchema,
 } from './stored-state.js';
-export { chooseActingTabs } from './tabs/acting-tab.js';
-export { assignUniqueNames, checkDisplayName } from './tabs/names.js';
-export { type StoredTab, StoredTabSchema } from './tabs/roster.js';

@@ -10,8 +10,12 @@ import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
 import { createFakeTicket } from '../../testing/net/virtual-identity.js';
 import { createTabRecord } from '../../testing/room/fixtures.js';
-import { controlPlaneVersion, decodeControlMessage, parseControlMessage } from './control-plane/messages.js';
-import { readTraceMessage } from './trace/trace-messages.js';
+import { readTraceMessage } from './observation/trace/trace-messages.js';
+import {
+  controlPlaneVersion,
+  decodeControlMessage,
+  parseControlMessage,
+} from './transport/control-plane/messages.js';
 
 const id = 'a'.repeat(26);
 const encodePadded = (message: object) =>

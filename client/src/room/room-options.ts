@@ -8,14 +8,14 @@ import type {
   TunnelMeshFactory,
 } from '../net/index.js';
 import type { NodeHandle, NodeListener } from '../node/index.js';
-import type { Admission } from './admission/admission.js';
-import type { StoredMembers } from './admission/admitted-members.js';
-import type { OverlayLoader } from './control-plane/lazy-overlay.js';
-import type { RoomDocumentVersion, Signer } from './document/signed.js';
-import type { DoneCallback } from './done-callback.js';
-import type { ChangeLoader } from './replication/document-replica.js';
+import type { Admission } from './members/admission/admission.js';
+import type { StoredMembers } from './members/admission/admitted-members.js';
+import type { StoredTab } from './members/tabs/roster.js';
+import type { RoomDocumentVersion, Signer } from './state/document/signed.js';
+import type { DoneCallback } from './state/done-callback.js';
+import type { ChangeLoader } from './state/replication/document-replica.js';
 import type { PersistedRoomState } from './stored-state.js';
-import type { StoredTab } from './tabs/roster.js';
+import type { OverlayLoader } from './transport/control-plane/lazy-overlay.js';
 
 /**
  * The page environment that a room depends on, in a browser or a simulation. Asynchronous operations use

@@ -1,10 +1,10 @@
-import type { AdmittedMembers } from './admission/admitted-members.js';
-import { createFailureLogger, type DoneCallback } from './done-callback.js';
-import type { StoredGroups } from './replication/group-report.js';
-import type { RoomDocuments } from './replication/room-documents.js';
+import type { AdmittedMembers } from './members/admission/admitted-members.js';
+import type { TabPresenceTracker } from './members/tabs/presence.js';
 import type { RoomOptions } from './room-options.js';
+import { createFailureLogger, type DoneCallback } from './state/done-callback.js';
+import type { StoredGroups } from './state/replication/group-report.js';
+import type { RoomDocuments } from './state/replication/room-documents.js';
 import type { PersistedRoomState } from './stored-state.js';
-import type { TabPresenceTracker } from './tabs/presence.js';
 
 /** The part of the persisted state that is not shared with the whole room. */
 type RoomSecrets = Pick<PersistedRoomState, 'byzantine' | 'answers'>;

@@ -5,32 +5,37 @@ import { leftRoomCrashReason } from '../api/availability.js';
 import type { NodeAvailability, RoomInfo } from '../api/types.js';
 import { Listeners } from '../net/index.js';
 import type { NodeHandle } from '../node/index.js';
-import type { Admission } from './admission/admission.js';
-import { type AdmittedMembers, WaitingList } from './admission/admitted-members.js';
-import type { ByzantineController } from './byzantine/byzantine-controller.js';
-import { type DocumentChange, isControl } from './changes/changes.js';
-import { checkControlPermission, getRoomRole, listSigners } from './changes/permissions.js';
-import type { NodeAction } from './control-plane/remote-command.js';
-import { getActiveRun, getRoomSettings, type RoomDocument, type RunEntry } from './document/document.js';
-import { describeHostVerification } from './document/host-key.js';
-import { getCurrentKey, listDistrusted } from './document/replaced-keys.js';
-import type { RoomDocumentVersion } from './document/signed.js';
-import { findSpare } from './document/spares.js';
-import type { DoneCallback } from './done-callback.js';
 import type { GroupReports } from './groups/group-reports.js';
 import type { GroupSync } from './groups/group-sync.js';
-import type { RoomLinks } from './links/room-links.js';
+import type { PollAnswers } from './groups/polls/poll-answers.js';
+import type { Admission } from './members/admission/admission.js';
+import { type AdmittedMembers, WaitingList } from './members/admission/admitted-members.js';
+import type { TabPresenceTracker } from './members/tabs/presence.js';
+import type { Reachability } from './members/tabs/reachability.js';
+import type { TabRecord } from './members/tabs/roster.js';
+import { computeSignalingConditions, SignalingPolicy } from './members/tabs/signaling-policy.js';
 import { MessageRouter } from './message-router.js';
-import type { PollAnswers } from './polls/poll-answers.js';
-import { logAuthFailures } from './rejections.js';
-import type { ChangeOptions } from './replication/document-replica.js';
+import type { ByzantineController } from './node/byzantine/byzantine-controller.js';
+import type { TraceExchange } from './observation/trace/trace-exchange.js';
 import { createRoomComponents, type RoomComponents } from './room-components.js';
 import type { PageEnvironment, RoomEndReason, RoomOptions } from './room-options.js';
-import type { TabPresenceTracker } from './tabs/presence.js';
-import type { Reachability } from './tabs/reachability.js';
-import type { TabRecord } from './tabs/roster.js';
-import { computeSignalingConditions, SignalingPolicy } from './tabs/signaling-policy.js';
-import type { TraceExchange } from './trace/trace-exchange.js';
+import { type DocumentChange, isControl } from './state/changes/changes.js';
+import { checkControlPermission, getRoomRole, listSigners } from './state/changes/permissions.js';
+import {
+  getActiveRun,
+  getRoomSettings,
+  type RoomDocument,
+  type RunEntry,
+} from './state/document/document.js';
+import { describeHostVerification } from './state/document/host-key.js';
+import { getCurrentKey, listDistrusted } from './state/document/replaced-keys.js';
+import type { RoomDocumentVersion } from './state/document/signed.js';
+import { findSpare } from './state/document/spares.js';
+import type { DoneCallback } from './state/done-callback.js';
+import { logAuthFailures } from './state/rejections.js';
+import type { ChangeOptions } from './state/replication/document-replica.js';
+import type { NodeAction } from './transport/control-plane/remote-command.js';
+import type { RoomLinks } from './transport/links/room-links.js';
 
 /** The interval, in real ms, for anti-entropy with a neighbour and for releasing unused links. */
 const repairIntervalMs = 5_000;

@@ -1,14 +1,14 @@
 import { CounterSchema } from '@quorate/protocols/core';
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
-import type { StoredMembers } from './admission/admitted-members.js';
-import type { ByzantineRecords } from './byzantine/byzantine-records.js';
-import { maxKeptRuns } from './data-plane/run-disks.js';
-import { RunIdSchema } from './document/run-id.js';
-import type { RoomDocumentVersion } from './document/signed.js';
-import type { StoredGroups } from './replication/group-report.js';
-import { StoredChangesSchema } from './replication/own-changes.js';
-import { maxTabs, type StoredTab } from './tabs/roster.js';
+import type { StoredMembers } from './members/admission/admitted-members.js';
+import { maxTabs, type StoredTab } from './members/tabs/roster.js';
+import type { ByzantineRecords } from './node/byzantine/byzantine-records.js';
+import { maxKeptRuns } from './node/data-plane/run-disks.js';
+import { RunIdSchema } from './state/document/run-id.js';
+import type { RoomDocumentVersion } from './state/document/signed.js';
+import type { StoredGroups } from './state/replication/group-report.js';
+import { StoredChangesSchema } from './state/replication/own-changes.js';
 
 /** The room state that a tab persists so that it can rejoin after a reload. */
 export type PersistedRoomState = {

@@ -1,7 +1,10 @@
 import { nextInt, pickRandom, type RandomState } from '@quorate/protocols/core';
 import { decodeValue, encodeValue } from '@quorate/protocols/encoding';
-import { type ControlMessage, encodeControlMessage } from '../../src/room/control-plane/messages.js';
 import type { RoomDocumentVersion } from '../../src/room/index.js';
+import {
+  type ControlMessage,
+  encodeControlMessage,
+} from '../../src/room/transport/control-plane/messages.js';
 import { createTabRecord } from '../room/fixtures.js';
 import { ForgingRelay, imitateRecord } from '../simulated-room/forging-relay.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';

@@ -8,12 +8,15 @@ import {
 } from '@quorate/protocols/core';
 import type { ClusterStatus } from '../../src/api/cluster.js';
 import { QuorateError } from '../../src/api/error.js';
-import type { DocumentChange } from '../../src/room/changes/changes.js';
-import { type ControlMessage, encodeControlMessage } from '../../src/room/control-plane/messages.js';
-import type { RemoteCommand } from '../../src/room/control-plane/remote-command.js';
-import { stopRuns } from '../../src/room/document/document.js';
-import { lowestRank, rankFields, signGroupDocument } from '../../src/room/document/group-document.js';
-import { getGeneration } from '../../src/room/document/group-generation.js';
+import type { DocumentChange } from '../../src/room/state/changes/changes.js';
+import { stopRuns } from '../../src/room/state/document/document.js';
+import { lowestRank, rankFields, signGroupDocument } from '../../src/room/state/document/group-document.js';
+import { getGeneration } from '../../src/room/state/document/group-generation.js';
+import {
+  type ControlMessage,
+  encodeControlMessage,
+} from '../../src/room/transport/control-plane/messages.js';
+import type { RemoteCommand } from '../../src/room/transport/control-plane/remote-command.js';
 import { listGroupTabs } from '../simulated-room/groups.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';

@@ -1,6 +1,6 @@
 import type { TabInfo } from '../../src/api/types.js';
-import { isRemovedFromRoom } from '../../src/room/changes/permissions.js';
 import type { RoomDocumentVersion } from '../../src/room/index.js';
+import { isRemovedFromRoom } from '../../src/room/state/changes/permissions.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import type { ActionHistory } from './action-history.js';

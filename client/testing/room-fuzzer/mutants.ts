@@ -10,7 +10,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A student controls the run only if students have full permissions.',
     edits: [
       {
-        file: 'room/changes/permissions',
+        file: 'room/state/changes/permissions',
         find: 'isController(version, node) || canEveryoneControl(version)',
         replace: "version.document.studentPermissions !== 'nothing'",
       },
@@ -21,14 +21,16 @@ export const roomMutants: readonly BaseMutant[] = [
   {
     name: 'full-permissions-cross-groups',
     description: 'Full permissions give a student no control over another group.',
-    edits: [{ file: 'room/changes/permissions', find: ' && !document.groupWork?.assignment', replace: '' }],
+    edits: [
+      { file: 'room/state/changes/permissions', find: ' && !document.groupWork?.assignment', replace: '' },
+    ],
     maxSeeds: 300,
     foundBy: ['groups-isolated'],
   },
   {
     name: 'switch-groups-at-work',
     description: 'A student cannot switch to another group once the groups have started.',
-    edits: [{ file: 'room/changes/group-changes', find: ' || isWorking)', replace: ')' }],
+    edits: [{ file: 'room/state/changes/group-changes', find: ' || isWorking)', replace: ')' }],
     maxSeeds: 300,
     foundBy: ['groups-isolated'],
   },
@@ -50,14 +52,16 @@ export const roomMutants: readonly BaseMutant[] = [
   {
     name: 'exhaust-group-versions',
     description: "A member cannot use up the version numbers of its group's document.",
-    edits: [{ file: 'room/replication/group-replica', find: '> this.#dateMs()', replace: '< 0' }],
+    edits: [{ file: 'room/state/replication/group-replica', find: '> this.#dateMs()', replace: '< 0' }],
     maxSeeds: 300,
     foundBy: ['groups-restart'],
   },
   {
     name: 'co-hosts-appoint',
     description: 'Only the host appoints co-hosts.',
-    edits: [{ file: 'room/changes/permissions', find: "appoint: 'host'", replace: "appoint: 'co-host'" }],
+    edits: [
+      { file: 'room/state/changes/permissions', find: "appoint: 'host'", replace: "appoint: 'co-host'" },
+    ],
     maxSeeds: 200,
     foundBy: ['rights'],
   },
@@ -66,7 +70,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'Students without permissions cannot crash even their own node.',
     edits: [
       {
-        file: 'room/changes/permissions',
+        file: 'room/state/changes/permissions',
         find: "return version.document.studentPermissions === 'nothing' ? 'not-allowed' : null;",
         replace: 'return null;',
       },
@@ -79,7 +83,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'Students can crash their own node unless the host has removed all their permissions.',
     edits: [
       {
-        file: 'room/changes/permissions',
+        file: 'room/state/changes/permissions',
         find: "return version.document.studentPermissions === 'nothing' ? 'not-allowed' : null;",
         replace: "return 'not-allowed';",
       },
@@ -92,7 +96,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: "The tab that executes a remote command checks the sender's permission again.",
     edits: [
       {
-        file: 'room/remote-commands/remote-commands',
+        file: 'room/node/remote-commands/remote-commands',
         find: 'const refusal = this.#refusal(from, self, action);',
         replace: 'const refusal = this.#refusal(self, self, action);',
       },
@@ -105,7 +109,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: "A tab that signs a change for another tab checks that tab's permission.",
     edits: [
       {
-        file: 'room/replication/document-replica',
+        file: 'room/state/replication/document-replica',
         find: 'checkDocumentChangePermission(whole, by, change) ?? checkDocumentChangePermission(whole, self, change)',
         replace: 'checkDocumentChangePermission(whole, self, change)',
       },
@@ -118,7 +122,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A room document takes effect only after its signatures are verified.',
     edits: [
       {
-        file: 'room/replication/document-replica',
+        file: 'room/state/replication/document-replica',
         find: 'if (!isValid) return',
         replace: 'if (false) return',
       },
@@ -131,7 +135,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A room document that is older than the current one is ignored.',
     edits: [
       {
-        file: 'room/replication/document-replica',
+        file: 'room/state/replication/document-replica',
         find: 'if (this.#version === null || this.compare(version, this.#version) > 0)',
         replace: 'if (this.#version !== version)',
       },
@@ -144,7 +148,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A change that a concurrent change has overwritten is applied again.',
     edits: [
       {
-        file: 'room/replication/document-replica',
+        file: 'room/state/replication/document-replica',
         find: 'if (!isRestored(own)) this.#reapply(own, version);',
         replace: ';',
       },
@@ -183,7 +187,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'Anti-entropy with a neighbour recovers lost room broadcasts.',
     edits: [
       {
-        file: 'room/control-plane/anti-entropy',
+        file: 'room/transport/control-plane/anti-entropy',
         find: 'if (own.document !== theirs.document || differs.includes(true)) this.sendState(from, true, differs);',
         replace: ';',
       },
@@ -209,7 +213,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A tab that cannot reach the host reconnects to the signaling server.',
     edits: [
       {
-        file: 'room/tabs/signaling-policy',
+        file: 'room/members/tabs/signaling-policy',
         find: 'isStopped && nowMs - this.#lastWithHostAtMs < signalingReconnectDelayMs',
         replace: 'isStopped',
       },
@@ -220,7 +224,7 @@ export const roomMutants: readonly BaseMutant[] = [
   {
     name: 'trust-stale-member-list',
     description: "The server's member list is discarded when the connection to the server is lost.",
-    edits: [{ file: 'room/tabs/reachability', find: 'this.#members = [];', replace: ';' }],
+    edits: [{ file: 'room/members/tabs/reachability', find: 'this.#members = [];', replace: ';' }],
     maxSeeds: 500,
     foundBy: ['one-document', 'roster-converges', 'all-linked'],
   },
@@ -229,7 +233,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A remote command fails when its link closes.',
     edits: [
       {
-        file: 'room/remote-commands/pending-commands',
+        file: 'room/node/remote-commands/pending-commands',
         find: "if (to === peer) settle(unreachable('its link is down'));",
         replace: ';',
       },
@@ -242,7 +246,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A remote command without a response times out.',
     edits: [
       {
-        file: 'room/remote-commands/pending-commands',
+        file: 'room/node/remote-commands/pending-commands',
         find: 'const cancel = runsInClusterTime(command)',
         replace: 'const cancel = runsInClusterTime(command) || command !== null',
       },
@@ -255,7 +259,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A remote command times out if the link that it needs does not open.',
     edits: [
       {
-        file: 'room/links/room-links',
+        file: 'room/transport/links/room-links',
         find: 'const cancel = this.#context.scheduler.after(timeoutMs,',
         replace: 'const cancel = this.#context.scheduler.after(Number.MAX_SAFE_INTEGER,',
       },
@@ -268,7 +272,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A tab that has no link and is not listed by the server counts as gone.',
     edits: [
       {
-        file: 'room/tabs/reachability',
+        file: 'room/members/tabs/reachability',
         find: '...this.#members.map(({ nodeId }) => nodeId)',
         replace: '...this.#joinOrder',
       },
@@ -282,7 +286,7 @@ export const roomMutants: readonly BaseMutant[] = [
       'After a reload, a tab publishes its record with a higher stamp than any that others have received.',
     edits: [
       {
-        file: 'room/tabs/presence',
+        file: 'room/members/tabs/presence',
         find: 'this.own.write({}, tab.stamp);',
         replace: ';',
       },
@@ -343,7 +347,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: "A removed tab is not present, regardless of links and the server's member list.",
     edits: [
       {
-        file: 'room/tabs/reachability',
+        file: 'room/members/tabs/reachability',
         find: 'new Set<NodeId>([...nodes].filter((node) => this.#isTracked(node)))',
         replace: 'new Set<NodeId>(nodes)',
       },

@@ -2,25 +2,28 @@ import { sha512 } from '@noble/hashes/sha2.js';
 import { equalBytes, type NodeId } from '@quorate/protocols/core';
 import { Listeners, type SignatureVerifier } from '../../src/net/index.js';
 import { deriveNodeId } from '../../src/node/index.js';
-import { emptyByzantineRecords } from '../../src/room/byzantine/byzantine-records.js';
-import { applyDocumentChange } from '../../src/room/changes/apply-change.js';
-import type { DocumentChange } from '../../src/room/changes/changes.js';
-import type { ControlMessage, RoomBroadcast } from '../../src/room/control-plane/messages.js';
-import { encodeBroadcast } from '../../src/room/control-plane/room-broadcaster.js';
-import { createRoomDocument, type RunEntry } from '../../src/room/document/document.js';
-import type { Poll } from '../../src/room/document/poll.js';
-import { signFirstDocumentVersion, signNextDocumentVersion } from '../../src/room/document/sign-document.js';
-import type { RoomDocumentVersion, Signer } from '../../src/room/document/signed.js';
-import type { DoneCallback } from '../../src/room/done-callback.js';
-import { PollAnswers, type PollAnswersDependencies } from '../../src/room/polls/poll-answers.js';
-import type { PageEnvironment } from '../../src/room/room-options.js';
-import { emptyStoredAnswers } from '../../src/room/stored-state.js';
-import type { TabRecord } from '../../src/room/tabs/roster.js';
+import { PollAnswers, type PollAnswersDependencies } from '../../src/room/groups/polls/poll-answers.js';
+import type { TabRecord } from '../../src/room/members/tabs/roster.js';
 import {
   encodeBroadcastStatement,
   type SignedBroadcast,
   toGossip,
-} from '../../src/room/tabs/signed-broadcast.js';
+} from '../../src/room/members/tabs/signed-broadcast.js';
+import { emptyByzantineRecords } from '../../src/room/node/byzantine/byzantine-records.js';
+import type { PageEnvironment } from '../../src/room/room-options.js';
+import { applyDocumentChange } from '../../src/room/state/changes/apply-change.js';
+import type { DocumentChange } from '../../src/room/state/changes/changes.js';
+import { createRoomDocument, type RunEntry } from '../../src/room/state/document/document.js';
+import type { Poll } from '../../src/room/state/document/poll.js';
+import {
+  signFirstDocumentVersion,
+  signNextDocumentVersion,
+} from '../../src/room/state/document/sign-document.js';
+import type { RoomDocumentVersion, Signer } from '../../src/room/state/document/signed.js';
+import type { DoneCallback } from '../../src/room/state/done-callback.js';
+import { emptyStoredAnswers } from '../../src/room/stored-state.js';
+import type { ControlMessage, RoomBroadcast } from '../../src/room/transport/control-plane/messages.js';
+import { encodeBroadcast } from '../../src/room/transport/control-plane/room-broadcaster.js';
 import { createFakePublicKey, createFakeSignature, createFakeTicket } from '../net/virtual-identity.js';
 import { VirtualClock } from '../net/virtual-network.js';
 

@@ -1,15 +1,15 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { decodeValue } from '@quorate/protocols/encoding';
 import { parseGossipMessage } from '@quorate/protocols/gossip';
+import type { TabRecord } from '../../src/room/members/tabs/roster.js';
+import { fromGossip, type SignedBroadcast } from '../../src/room/members/tabs/signed-broadcast.js';
 import {
   type ControlMessage,
   encodeControlMessage,
   parseControlMessage,
   type RoomBroadcast,
   readRejectionNotice,
-} from '../../src/room/control-plane/messages.js';
-import type { TabRecord } from '../../src/room/tabs/roster.js';
-import { fromGossip, type SignedBroadcast } from '../../src/room/tabs/signed-broadcast.js';
+} from '../../src/room/transport/control-plane/messages.js';
 import { createGossipMessage, createTabRecord, signBroadcast } from '../room/fixtures.js';
 import type { VirtualTab } from './virtual-tab.js';
 

@@ -1,7 +1,7 @@
 import type { SeatClaim } from '../../src/api/groups.js';
 import { maxGroupMembers } from '../../src/api/seating.js';
 import type { GroupActivity } from '../../src/api/types.js';
-import { listPossibleSeats } from '../../src/room/groups/seat-claims.js';
+import { listPossibleSeats } from '../../src/room/upkeep/seat-claims.js';
 import type { SimulatedRoom } from './simulated-room.js';
 import type { VirtualTab } from './virtual-tab.js';
 

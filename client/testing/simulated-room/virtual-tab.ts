@@ -10,11 +10,7 @@ import {
 } from '@quorate/runtime/wire';
 import type { Mesh } from '../../src/net/index.js';
 import type { StoredKeys } from '../../src/node/keys/index.js';
-import { issueTicket, signTicket } from '../../src/room/admission/issue-ticket.js';
 import { createCommands } from '../../src/room/api/commands.js';
-import { authoring } from '../../src/room/changes/apply-change.js';
-import { RoomGossipOverlay } from '../../src/room/control-plane/room-overlay.js';
-import { signFirstDocumentVersion } from '../../src/room/document/sign-document.js';
 import {
   compareDocumentVersions,
   createRoomDocument,
@@ -30,6 +26,10 @@ import {
   type StoredTab,
 } from '../../src/room/index.js';
 import type { SpareLaunch } from '../../src/room/room-options.js';
+import { authoring } from '../../src/room/state/changes/apply-change.js';
+import { signFirstDocumentVersion } from '../../src/room/state/document/sign-document.js';
+import { RoomGossipOverlay } from '../../src/room/transport/control-plane/room-overlay.js';
+import { issueTicket, signTicket } from '../../src/room/upkeep/issue-ticket.js';
 import { startUpkeep } from '../../src/room/upkeep/upkeep.js';
 import { createFakeSignature } from '../net/virtual-identity.js';
 import type { VirtualConnection } from '../net/virtual-network.js';

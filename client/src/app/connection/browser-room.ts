@@ -62,7 +62,7 @@ function createNodeHandle(
 }
 
 const loadOverlay: RoomOptions['loadOverlay'] = (done) => {
-  import('../../room/control-plane/room-overlay.js').then(
+  import('../../room/transport/control-plane/room-overlay.js').then(
     ({ RoomGossipOverlay }) => done(RoomGossipOverlay),
     (error: unknown) => console.warn('The gossip code failed to load. Reload this tab.', error),
   );

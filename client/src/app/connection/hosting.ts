@@ -12,19 +12,19 @@ import { QuorateError } from '../../api/error.js';
 import { maxGroupMembers } from '../../api/seating.js';
 import { type SignalingClient, SignalingError } from '../../net/index.js';
 import { createObserverIdentity, type UnclaimedIdentity } from '../../node/index.js';
-import { signTicket } from '../../room/admission/issue-ticket.js';
 import { createNodeIdOwnershipProver, createSigner } from '../../room/browser/signatures.js';
-import type { RoomDocument } from '../../room/document/document.js';
-import { signFirstDocumentVersion } from '../../room/document/sign-document.js';
-import type { RoomDocumentVersion } from '../../room/document/signed.js';
-import { createFailureLogger } from '../../room/done-callback.js';
 import type { Room } from '../../room/index.js';
+import type { RoomDocument } from '../../room/state/document/document.js';
+import { signFirstDocumentVersion } from '../../room/state/document/sign-document.js';
+import type { RoomDocumentVersion } from '../../room/state/document/signed.js';
+import { createFailureLogger } from '../../room/state/done-callback.js';
+import { signTicket } from '../../room/upkeep/issue-ticket.js';
 import { chosenSpeed } from '../../workbench/setup/speed.js';
 
 /* The parts of a connection that only a spectator or a tab that signs tickets or documents needs. They are not in a student's first download. */
 
-export { issueTicket } from '../../room/admission/issue-ticket.js';
-export { authoring } from '../../room/changes/apply-change.js';
+export { authoring } from '../../room/state/changes/apply-change.js';
+export { issueTicket } from '../../room/upkeep/issue-ticket.js';
 
 /** Creates a host's identity and obtains its room code. Takes another key if a room already has that code. */
 export async function createHost(

@@ -1,5 +1,5 @@
 import type { ToWorkerMessage } from '../../node/worker/messages.js';
-import { filledClusterSize } from '../../room/document/spares.js';
+import { filledClusterSize } from '../../room/state/document/spares.js';
 import { parseRoute } from '../../ui/platform/routes.js';
 import { preloadNextLanguage } from '../../ui/text/language.js';
 import { preloadRoom } from './preload-room.js';
@@ -41,7 +41,7 @@ async function warmUp(left: AbortSignal): Promise<void> {
     import('../run-screens.js'),
     import('../../ui/qr-drawing.js'),
     preloadNextLanguage(),
-    import('../../room/control-plane/room-overlay.js'),
+    import('../../room/transport/control-plane/room-overlay.js'),
   ]);
   cacheWorkerScripts();
 }

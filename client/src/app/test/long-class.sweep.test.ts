@@ -5,7 +5,7 @@ import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { startSlowRun, submitFromAllTabs, teachWithPolls } from '../../../testing/lessons/lecture-hall.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
-import { maxFullMeshSize } from '../../room/tabs/reachability.js';
+import { maxFullMeshSize } from '../../room/members/tabs/reachability.js';
 
 const tabCount = maxFullMeshSize + 1;
 const minuteMs = 60_000;

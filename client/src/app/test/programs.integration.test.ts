@@ -4,7 +4,7 @@ import { correctElectionPrograms, doubleVoter } from '../../../../shared/grader/
 import { loadEngine, readExample } from '../../../../shared/grader/testing/programs.js';
 import { startGroups } from '../../../testing/simulated-room/groups.js';
 import { SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
-import { loadAssignments } from '../../room/monitor/assignment-check.js';
+import { loadAssignments } from '../../room/observation/monitor/assignment-check.js';
 
 /** Opens a simulated room with one tab per draft program. Each tab has sandbox instances for two loads. */
 async function openRoom(drafts: readonly (string | null)[]) {

@@ -9,9 +9,9 @@ import type {
   NodeSummary,
   SafetyReport,
 } from '../../api/types.js';
-import { EvidenceLog } from '../../room/monitor/evidence-log.js';
-import { emptyObservedStatus, ObservedRun } from '../../room/monitor/observed-run.js';
-import { type MonitoredRun, SafetyMonitor } from '../../room/monitor/safety-monitor.js';
+import { EvidenceLog } from '../../room/observation/monitor/evidence-log.js';
+import { emptyObservedStatus, ObservedRun } from '../../room/observation/monitor/observed-run.js';
+import { type MonitoredRun, SafetyMonitor } from '../../room/observation/monitor/safety-monitor.js';
 import { simulatedRoomCode } from './simulated-run.js';
 
 /** Derives the status, the safety verdicts and the evidence of a simulated run, as a tab does in a room. */

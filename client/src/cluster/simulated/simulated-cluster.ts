@@ -9,7 +9,7 @@ import type {
   SafetyReport,
 } from '../../api/types.js';
 import { yieldToEventLoop } from '../../browser/event-loop.js';
-import { idleStatus } from '../../room/monitor/observed-run.js';
+import { idleStatus } from '../../room/observation/monitor/observed-run.js';
 import type { Cluster, ClusterControl, ClusterRewind, RunIdentity } from '../cluster.js';
 import { createControl } from './control.js';
 import type { SimulatedNodes, SimulatedRun } from './simulated-run.js';

@@ -1,11 +1,11 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { getAvailability } from '../../api/availability.js';
 import { QuorateError } from '../../api/error.js';
-import type { DocumentChange } from '../changes/changes.js';
-import type { NodeAction } from '../control-plane/remote-command.js';
-import { isParticipant } from '../document/document.js';
-import type { DoneCallback } from '../done-callback.js';
 import type { Room } from '../room.js';
+import type { DocumentChange } from '../state/changes/changes.js';
+import { isParticipant } from '../state/document/document.js';
+import type { DoneCallback } from '../state/done-callback.js';
+import type { NodeAction } from '../transport/control-plane/remote-command.js';
 
 /** How long a new run waits for crashed non-voters to restart, in real ms. They can also join it later. */
 const nonVoterRestartMs = 1_000;

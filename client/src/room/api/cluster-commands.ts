@@ -15,9 +15,10 @@ import type {
 } from '../../api/types.js';
 import { parseSpeed, requireProtocol, validateStepInput, validateVoters } from '../../api/validation.js';
 import type { RequestOutcome } from '../../node/index.js';
-import { assertNothingRunning } from '../changes/activity-checks.js';
-import type { DocumentChange } from '../changes/changes.js';
-import type { NodeAction } from '../control-plane/remote-command.js';
+import { type ActiveRunObserver, getRunMembership } from '../observation/monitor/observed-run.js';
+import type { Room } from '../room.js';
+import { assertNothingRunning } from '../state/changes/activity-checks.js';
+import type { DocumentChange } from '../state/changes/changes.js';
 import {
   findActiveRun,
   HiddenWordSchema,
@@ -25,14 +26,13 @@ import {
   PresetValuesSchema,
   type RunEntry,
   studentPermissionLevels,
-} from '../document/document.js';
-import { LessonProgressSchema, LessonViewSchema } from '../document/lesson.js';
-import { findSpare, spareNames } from '../document/spares.js';
-import { type ActiveRunObserver, getRunMembership } from '../monitor/observed-run.js';
-import type { Room } from '../room.js';
-import { buildNewRunEntry } from '../runs/new-run.js';
-import { isFreeCluster } from '../runs/table-voters.js';
-import { listLinkedSpares, requestSpares } from '../spares/request-spares.js';
+} from '../state/document/document.js';
+import { LessonProgressSchema, LessonViewSchema } from '../state/document/lesson.js';
+import { findSpare, spareNames } from '../state/document/spares.js';
+import type { NodeAction } from '../transport/control-plane/remote-command.js';
+import { buildNewRunEntry } from '../upkeep/runs/new-run.js';
+import { isFreeCluster } from '../upkeep/runs/table-voters.js';
+import { listLinkedSpares, requestSpares } from '../upkeep/spares/request-spares.js';
 import {
   changeRoomDocument,
   promisify,

@@ -1,5 +1,5 @@
-import type { ActiveRunObserver } from '../monitor/observed-run.js';
-import { readClusterStatus } from '../runs/status.js';
+import type { ActiveRunObserver } from '../observation/monitor/observed-run.js';
+import { readClusterStatus } from '../upkeep/runs/status.js';
 import { RoomBreakpointsApi } from './breakpoints.js';
 import { RoomByzantineApi } from './byzantine.js';
 import { ClusterCommands } from './cluster-commands.js';

@@ -1,9 +1,9 @@
 import { beforeEach, expect, test } from 'vitest';
 import { createFakePageEnvironment, createRunEntry } from '../../../testing/room/fixtures.js';
-import type { DocumentChange } from '../changes/changes.js';
-import { createRoomDocument } from '../document/document.js';
-import type { DoneCallback } from '../done-callback.js';
 import type { Room } from '../room.js';
+import type { DocumentChange } from '../state/changes/changes.js';
+import { createRoomDocument } from '../state/document/document.js';
+import type { DoneCallback } from '../state/done-callback.js';
 import { RoomByzantineApi } from './byzantine.js';
 import { RoomFaultsApi } from './faults.js';
 import { RoomApiPreconditions } from './preconditions.js';

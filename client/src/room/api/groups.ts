@@ -20,12 +20,12 @@ import type {
   SeatingOptions,
 } from '../../api/types.js';
 import { checkProtocolOptions, requireProtocol } from '../../api/validation.js';
-import { requireGroupWork } from '../changes/activity-checks.js';
-import { type DocumentChangeKind, DocumentChangeSchema } from '../changes/changes.js';
-import { listStudents, seemsToHaveSeat } from '../groups/seat-claims.js';
 import type { Room } from '../room.js';
-import { startGroupRun } from '../runs/new-run.js';
-import { isFreeCluster, listPeople } from '../runs/table-voters.js';
+import { requireGroupWork } from '../state/changes/activity-checks.js';
+import { type DocumentChangeKind, DocumentChangeSchema } from '../state/changes/changes.js';
+import { startGroupRun } from '../upkeep/runs/new-run.js';
+import { isFreeCluster, listPeople } from '../upkeep/runs/table-voters.js';
+import { listStudents, seemsToHaveSeat } from '../upkeep/seat-claims.js';
 import { changeRoomDocument, promisify, restartCrashedNodesForNewRun } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 

@@ -1,9 +1,9 @@
 import { QuorateError } from '../../api/error.js';
 import type { MembersApi, TabInfo } from '../../api/types.js';
-import type { DocumentChange } from '../changes/changes.js';
-import { getCurrentKey } from '../document/replaced-keys.js';
+import { checkDisplayName, normalizeNameForComparison } from '../members/tabs/names.js';
 import type { Room } from '../room.js';
-import { checkDisplayName, normalizeNameForComparison } from '../tabs/names.js';
+import type { DocumentChange } from '../state/changes/changes.js';
+import { getCurrentKey } from '../state/document/replaced-keys.js';
 import { changeRoomDocument } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 

@@ -1,7 +1,7 @@
 import { QuorateError } from '../../api/error.js';
-import { createPermissionDeniedError } from '../changes/permissions.js';
-import { findActiveRun, type RoomDocument, type RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
+import { createPermissionDeniedError } from '../state/changes/permissions.js';
+import { findActiveRun, type RoomDocument, type RunEntry } from '../state/document/document.js';
 
 export type RoomWithDocument = { readonly room: Room; readonly document: RoomDocument };
 

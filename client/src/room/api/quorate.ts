@@ -14,12 +14,12 @@ import type {
   RoomInfo,
   SafetyReport,
 } from '../../api/types.js';
-import { checkDocumentChangePermission, createPermissionDeniedError } from '../changes/permissions.js';
-import { getCurrentKey, listDistrusted } from '../document/replaced-keys.js';
-import { findSpare, listSpares } from '../document/spares.js';
-import { ActiveRunObserver } from '../monitor/observed-run.js';
+import { ActiveRunObserver } from '../observation/monitor/observed-run.js';
 import type { Room } from '../room.js';
-import { readClusterStatus } from '../runs/status.js';
+import { checkDocumentChangePermission, createPermissionDeniedError } from '../state/changes/permissions.js';
+import { getCurrentKey, listDistrusted } from '../state/document/replaced-keys.js';
+import { findSpare, listSpares } from '../state/document/spares.js';
+import { readClusterStatus } from '../upkeep/runs/status.js';
 import type { startUpkeep } from '../upkeep/upkeep.js';
 import type { Commands, createCommands } from './commands.js';
 import { RoomApiPreconditions } from './preconditions.js';

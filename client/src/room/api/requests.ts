@@ -13,8 +13,8 @@ import {
 } from '../../api/node-client.js';
 import type { Command, Json } from '../../api/types.js';
 import { requireProtocol } from '../../api/validation.js';
-import { nodeRunsServer, type RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
+import { nodeRunsServer, type RunEntry } from '../state/document/document.js';
 import { promisify, sendNodeCommand } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 

@@ -1,14 +1,14 @@
 import { maxCounter, type NodeId } from '@quorate/protocols/core';
 import { Throttle } from '@quorate/runtime/util';
 import type { GroupInfo, GroupReport } from '../../api/types.js';
-import { listSigners } from '../changes/permissions.js';
-import type { AntiEntropy } from '../control-plane/anti-entropy.js';
-import type { RoomServices } from '../control-plane/control-plane.js';
-import type { ControlMessage } from '../control-plane/messages.js';
-import type { GroupKey } from '../document/group-document.js';
-import { getGeneration } from '../document/group-generation.js';
-import type { RoomLinks } from '../links/room-links.js';
 import type { RoomSaver } from '../room-saver.js';
+import { listSigners } from '../state/changes/permissions.js';
+import type { GroupKey } from '../state/document/group-document.js';
+import { getGeneration } from '../state/document/group-generation.js';
+import type { AntiEntropy } from '../transport/control-plane/anti-entropy.js';
+import type { RoomServices } from '../transport/control-plane/control-plane.js';
+import type { ControlMessage } from '../transport/control-plane/messages.js';
+import type { RoomLinks } from '../transport/links/room-links.js';
 import type { GroupSync } from './group-sync.js';
 
 /** The interval at which a group's report is compared with the last one sent, in real ms. */

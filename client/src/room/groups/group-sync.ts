@@ -2,15 +2,15 @@ import type { NodeId } from '@quorate/protocols/core';
 import { isWorkingLinkState } from '../../api/availability.js';
 import type { CurrentGroup } from '../../api/types.js';
 import { Listeners } from '../../net/index.js';
-import { getRoomRole, isController, listSigners } from '../changes/permissions.js';
-import type { RoomServices } from '../control-plane/control-plane.js';
-import type { ControlMessage } from '../control-plane/messages.js';
-import { isSameGroup } from '../document/group-document.js';
-import { findSpare, listGroupNodes } from '../document/spares.js';
-import { createFailureLogger } from '../done-callback.js';
-import { hashText } from '../hash-text.js';
-import type { GroupDocumentReplica } from '../replication/group-replica.js';
-import { chooseActingTabs } from '../tabs/acting-tab.js';
+import { chooseActingTabs } from '../members/tabs/acting-tab.js';
+import { getRoomRole, isController, listSigners } from '../state/changes/permissions.js';
+import { isSameGroup } from '../state/document/group-document.js';
+import { findSpare, listGroupNodes } from '../state/document/spares.js';
+import { createFailureLogger } from '../state/done-callback.js';
+import { hashText } from '../state/hash-text.js';
+import type { GroupDocumentReplica } from '../state/replication/group-replica.js';
+import type { RoomServices } from '../transport/control-plane/control-plane.js';
+import type { ControlMessage } from '../transport/control-plane/messages.js';
 
 /**
  * How long a member waits for the other members' documents before it relies on its own, in real ms: if none of

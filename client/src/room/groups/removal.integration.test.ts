@@ -10,11 +10,11 @@ import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js'
 import { initialProgress } from '../../activities/lab/progress.js';
 import type { GroupLessonProgress, LabProgress } from '../../api/types.js';
 import { changeRoomDocument } from '../api/async-commands.js';
-import { requireGroup } from '../changes/activity-checks.js';
-import { encodeControlMessage } from '../control-plane/messages.js';
-import type { RoomDocument } from '../document/document.js';
-import { lowestRank, signGroupDocument } from '../document/group-document.js';
-import { LabProgressSchema } from '../document/lab.js';
+import { requireGroup } from '../state/changes/activity-checks.js';
+import type { RoomDocument } from '../state/document/document.js';
+import { lowestRank, signGroupDocument } from '../state/document/group-document.js';
+import { LabProgressSchema } from '../state/document/lab.js';
+import { encodeControlMessage } from '../transport/control-plane/messages.js';
 
 const lesson = { kind: 'lesson', id: 'leader-election' } as const;
 const firstStep = { revision: 1, move: 0, step: 1, furthestStep: 1, view: null };

@@ -9,9 +9,9 @@ import {
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { initialProgress } from '../../api/labs.js';
-import type { DocumentChange } from '../changes/changes.js';
-import { encodeControlMessage } from '../control-plane/messages.js';
-import { findReturningStudent } from './seat-claims.js';
+import type { DocumentChange } from '../state/changes/changes.js';
+import { encodeControlMessage } from '../transport/control-plane/messages.js';
+import { findReturningStudent } from '../upkeep/seat-claims.js';
 
 async function startClass(activity = raftActivity) {
   const sim = createSimulatedRoom(8, 1, { isFast: true });

@@ -1,11 +1,11 @@
 import { hasPendingRequest, maxToleratedCrashes, type Observation } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import type { GroupReport, GroupRunReport } from '../../api/types.js';
-import { isRunSecret } from '../document/breakpoints.js';
-import type { RunEntry } from '../document/document.js';
-import { tallyAnswers } from '../document/group-work.js';
-import { type ActiveRunObserver, getRunMembership } from '../monitor/observed-run.js';
+import { type ActiveRunObserver, getRunMembership } from '../observation/monitor/observed-run.js';
 import type { Room } from '../room.js';
+import { isRunSecret } from '../state/document/breakpoints.js';
+import type { RunEntry } from '../state/document/document.js';
+import { tallyAnswers } from '../state/document/group-work.js';
 
 type Condition = keyof GroupReport['durationsMs'];
 

@@ -9,12 +9,12 @@ import {
   formsStudyGroup,
   getGroupCapacity,
 } from '../../api/seating.js';
-import type { DocumentChange } from '../changes/changes.js';
-import { checkDocumentChangePermission } from '../changes/permissions.js';
-import { getCurrentKey } from '../document/replaced-keys.js';
-import { maxCoHosts } from '../document/signed.js';
-import { listPossibleSeats, listStudents } from '../groups/seat-claims.js';
 import type { Room } from '../room.js';
+import type { DocumentChange } from '../state/changes/changes.js';
+import { checkDocumentChangePermission } from '../state/changes/permissions.js';
+import { getCurrentKey } from '../state/document/replaced-keys.js';
+import { maxCoHosts } from '../state/document/signed.js';
+import { listPossibleSeats, listStudents } from './seat-claims.js';
 
 const checkEveryMs = 250;
 

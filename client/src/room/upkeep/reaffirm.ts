@@ -1,9 +1,9 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { Throttle } from '@quorate/runtime/util';
 import { haveSameRules } from '@quorate/runtime/wire';
-import { listSigners } from '../changes/permissions.js';
-import { findSpare } from '../document/spares.js';
 import type { Room } from '../room.js';
+import { listSigners } from '../state/changes/permissions.js';
+import { findSpare } from '../state/document/spares.js';
 
 const checkEveryMs = 1_000;
 /** How long people wait for the others to wake up before they continue without them, in real ms. */

@@ -3,20 +3,20 @@ import { findManifest } from '@quorate/protocols/manifest';
 import { Throttle } from '@quorate/runtime/util';
 import { QuorateError } from '../../api/error.js';
 import { findVoterSetWithoutMajority, isLinkCut } from '../../api/majorities.js';
-import type { DocumentChange } from '../changes/changes.js';
-import type { RoomDocument, RunEntry } from '../document/document.js';
-import { countSpares, findSpare, listSpares } from '../document/spares.js';
-import { catchQuorateError, type DoneCallback } from '../done-callback.js';
 import {
   type ActiveRunObserver,
   getRunMembership,
   type ObservedMembership,
   type ObservedRun,
-} from '../monitor/observed-run.js';
+} from '../observation/monitor/observed-run.js';
 import type { Room } from '../room.js';
-import { startGroupRun } from '../runs/new-run.js';
-import { chooseHolder, isAtTable, isFreeCluster, listExcluded, listPeople } from '../runs/table-voters.js';
-import { listLinkedSpares, requestSpares } from '../spares/request-spares.js';
+import type { DocumentChange } from '../state/changes/changes.js';
+import type { RoomDocument, RunEntry } from '../state/document/document.js';
+import { countSpares, findSpare, listSpares } from '../state/document/spares.js';
+import { catchQuorateError, type DoneCallback } from '../state/done-callback.js';
+import { startGroupRun } from './runs/new-run.js';
+import { chooseHolder, isAtTable, isFreeCluster, listExcluded, listPeople } from './runs/table-voters.js';
+import { listLinkedSpares, requestSpares } from './spares/request-spares.js';
 
 /** Durations in real ms. */
 const waitMs = {

@@ -5,19 +5,19 @@ import { Throttle } from '@quorate/runtime/util';
 import { getCommandWaitReason } from '../../api/majorities.js';
 import { formsStudyGroup } from '../../api/seating.js';
 import type { SafetyReport } from '../../api/types.js';
-import { maxRequestedRecords } from '../control-plane/messages.js';
-import { nodeRunsServer, type RunEntry } from '../document/document.js';
-import { listDistrusted } from '../document/replaced-keys.js';
-import type { ActiveRunObserver } from '../monitor/observed-run.js';
-import { listAgreementViolations, SafetyMonitor } from '../monitor/safety-monitor.js';
+import type { ActiveRunObserver } from '../observation/monitor/observed-run.js';
+import { listAgreementViolations, SafetyMonitor } from '../observation/monitor/safety-monitor.js';
 import type { Room } from '../room.js';
-import { readClusterStatus } from '../runs/status.js';
-import { SpareKeeper } from '../spares/spare-keeper.js';
+import { nodeRunsServer, type RunEntry } from '../state/document/document.js';
+import { listDistrusted } from '../state/document/replaced-keys.js';
+import { maxRequestedRecords } from '../transport/control-plane/messages.js';
 import { GroupReportBuilder } from './group-report-builder.js';
 import { maintainGroups } from './group-upkeep.js';
 import { QuorumWatchdog } from './quorum-watchdog.js';
 import { reaffirmAfterBreaks } from './reaffirm.js';
 import { RunUpkeep } from './run-upkeep.js';
+import { readClusterStatus } from './runs/status.js';
+import { SpareKeeper } from './spares/spare-keeper.js';
 
 const verdictCheckEveryMs = 500;
 /**

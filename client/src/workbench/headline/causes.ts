@@ -5,8 +5,8 @@ import type { Cluster } from '../../cluster/cluster.js';
 import { classifyPartition, type PartitionShape } from '../../cluster/state/narration/cuts.js';
 import type { CutLinks } from '../../cluster/state/timeline/timeline-events.js';
 import type { ExplainedSentence, NarratedRun, Progress } from '../../protocols/protocol-view.js';
-import { maxTabs } from '../../room/tabs/roster.js';
-import { getCatchUpMonitor } from '../../room/trace/catch-up.js';
+import { maxTabs } from '../../room/members/tabs/roster.js';
+import { getCatchUpMonitor } from '../../room/observation/trace/catch-up.js';
 import type { Stores } from '../stores/index.js';
 import { causeText } from './text.js';
 

@@ -6,7 +6,7 @@ import { markNodeReachableAgain } from '../../cluster/state/narration/narration.
 import type { CutLinks } from '../../cluster/state/timeline/timeline-events.js';
 import { clusterToLocalTime } from '../../cluster/state/view-state/clock.js';
 import type { Episode, NarratedRun } from '../../protocols/protocol-view.js';
-import { getCatchUpMonitor } from '../../room/trace/catch-up.js';
+import { getCatchUpMonitor } from '../../room/observation/trace/catch-up.js';
 import { usePeriodicRerender } from '../../ui/hooks/timers.js';
 import { joinSentences } from '../../ui/text/sentence.js';
 import { features, type HeadlineText } from '../feature.js';

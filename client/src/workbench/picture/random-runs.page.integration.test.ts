@@ -12,7 +12,7 @@ import { drawFrames, stubBrowser } from '../../../testing/live/virtual-browser.j
 import { findFalseLabels } from '../../../testing/narration/check-picture.js';
 import { findFalseClauses } from '../../../testing/narration/check-sentence.js';
 import { getPlaygroundSource, RealCluster } from '../../../testing/narration/real-cluster.js';
-import { loadAssignments } from '../../room/monitor/assignment-check.js';
+import { loadAssignments } from '../../room/observation/monitor/assignment-check.js';
 import { languageCodes, overrideLanguage } from '../../ui/text/language.js';
 import { byzantine } from '../byzantine/feature.js';
 import { features } from '../feature.js';

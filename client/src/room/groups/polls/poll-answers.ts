@@ -1,0 +1,325 @@
+import type { NodeId } from '@quorate/protocols/core';
+import { QuorateError, type QuorateErrorCode } from '../../../api/error.js';
+import type { PollInfo } from '../../../api/types.js';
+import type { Listeners } from '../../../net/index.js';
+import type { OwnRecord } from '../../members/tabs/own-record.js';
+import type { Reachability } from '../../members/tabs/reachability.js';
+import { maxTabs, type Roster, type TabRecord } from '../../members/tabs/roster.js';
+import type { RemoteCommands } from '../../node/remote-commands/remote-commands.js';
+import type { RoomSaver } from '../../room-saver.js';
+import type { GroupState } from '../../state/document/document.js';
+import {
+  checkChoice,
+  getPollQuestion,
+  isPollAcceptingAnswers,
+  listGroupPollAnswers,
+  type Poll,
+  type PollAnswer,
+} from '../../state/document/poll.js';
+import { findSpare } from '../../state/document/spares.js';
+import { createFailureLogger, type DoneCallback } from '../../state/done-callback.js';
+import type { RoomDocuments } from '../../state/replication/room-documents.js';
+import { emptyStoredAnswers, type StoredPollAnswers } from '../../stored-state.js';
+
+/**
+ * The errors after which an answer is resent. The tab that opened the poll replies `watching` until it has received the
+ * record of a tab that has just joined.
+ */
+const temporaryErrors: readonly QuorateErrorCode[] = ['unreachable', 'timeout', 'busy', 'watching'];
+
+export type PollAnswersDependencies = {
+  readonly self: NodeId;
+  readonly changed: Listeners<[]>;
+  readonly document: Pick<RoomDocuments, 'version' | 'isRemoved'>;
+  readonly roster: Pick<Roster, 'get' | 'list'>;
+  readonly reachability: Pick<Reachability, 'isPresent' | 'isLargeRoom'>;
+  readonly presence: {
+    readonly own: Pick<OwnRecord, 'write' | 'writeLazily'>;
+  };
+  readonly saver: Pick<RoomSaver, 'secrets' | 'saveSecrets'>;
+  readonly commands: Pick<RemoteCommands, 'change' | 'answer'>;
+};
+
+/** Manages the answers to the current poll: this tab's own and, if this tab opened the poll, everyone's. */
+export class PollAnswers {
+  readonly #context: PollAnswersDependencies;
+  /** The completion callback of the latest call to `answer`, or null if it has been called. */
+  #onSettled: DoneCallback | null = null;
+  /**
+   * True while an answer is in flight. Only one is sent at a time, so that an older choice cannot overwrite a
+   * newer one.
+   */
+  #isSending = false;
+
+  constructor(context: PollAnswersDependencies) {
+    this.#context = context;
+  }
+
+  get #poll(): Poll | null {
+    return this.#context.document.version?.document.poll ?? null;
+  }
+
+  get #group(): GroupState | undefined {
+    return this.#context.document.version?.document.group;
+  }
+
+  /** True if this tab has everyone's answers, because it opened the poll or the poll is its group's. */
+  get hasAllAnswers(): boolean {
+    return this.#group !== undefined || this.#poll?.by === this.#context.self;
+  }
+
+  get #stored(): StoredPollAnswers {
+    return this.#context.saver.secrets.answers;
+  }
+
+  /**
+   * This tab's answer to the poll, once the tab that opened the poll has acknowledged it. Null until then.
+   */
+  get ownAnswer(): number | null {
+    return this.#current()?.choices.find(({ node }) => node === this.#context.self)?.choice ?? null;
+  }
+
+  /** The serial number of the last poll that this tab answered, or 0 if there is none. */
+  get lastAnswered(): number {
+    const { serial: poll, choices } = this.#stored;
+    return choices.some(({ node }) => node === this.#context.self) ? poll : 0;
+  }
+
+  /**
+   * Returns the number of answers for each choice, now and before the discussion. Returns null unless
+   * `hasAllAnswers` is true.
+   */
+  counts(): { readonly first: number[] | null; readonly last: number[] } | null {
+    const poll = this.#poll;
+    if (poll === null || !this.hasAllAnswers) return null;
+    const { choices, beforeDiscussion } = this.#current() ?? emptyStoredAnswers;
+    const count = (answers: StoredPollAnswers['choices']): number[] => {
+      const valid = answers.filter(({ node }) => this.#isMember(node));
+      return poll.choices.map((_, i) => valid.filter(({ choice }) => choice === i).length);
+    };
+    return { first: beforeDiscussion && count(beforeDiscussion), last: count(choices) };
+  }
+
+  /**
+   * Recounts a poll's published result after a tab was removed or readmitted. Does nothing unless this tab
+   * opened the poll.
+   */
+  correctResult(): void {
+    const poll = this.#poll;
+    const counts = this.#current() && this.counts();
+    if (!poll?.outcome || counts === null || this.#group !== undefined) return;
+    const { first, last } = poll.outcome;
+    if (first?.join() === counts.first?.join() && last.join() === counts.last.join()) return;
+    const recount = { kind: 'recount', serial: poll.serial, ...counts } as const;
+    this.#context.commands.change(recount, createFailureLogger('The poll result could not be corrected'));
+  }
+
+  /**
+   * Submits this tab's answer to the poll. It is resent, even after a reload, until the tab that opened the
+   * poll acknowledges it. `done` receives a `no-poll` error if the poll closes first, the error of any other
+   * permanent refusal, and null if the answer is acknowledged or replaced by a newer one.
+   */
+  answer(choice: number, done: DoneCallback): void {
+    const poll = this.#poll;
+    const refusal = checkAnswer(poll, poll?.serial ?? 0, choice);
+    if (refusal !== null) return done(refusal);
+    if (poll !== null && this.#group !== undefined) {
+      const answer = {
+        question: getPollQuestion(poll),
+        node: this.#context.self,
+        choice: poll.choices[choice] ?? '',
+      };
+      return this.#context.commands.change({ kind: 'answer', ...answer }, done);
+    }
+    this.#settle(null);
+    this.#onSettled = done;
+    this.#save({ ...(this.#current() ?? this.#empty()), pending: choice }, reportSaveError);
+    this.sendPending();
+  }
+
+  /**
+   * Sends the unacknowledged answer, if any. Call it periodically, and when a link comes up or the poll
+   * changes.
+   */
+  sendPending(): void {
+    const { self, commands } = this.#context;
+    const { serial, pending: choice } = this.#stored;
+    if (choice === null) return;
+    const poll = this.#poll;
+    const isOpen = poll?.serial === serial && isPollAcceptingAnswers(poll);
+    // An acknowledgement that was sent just before the poll closed may still arrive.
+    if (this.#isSending) return;
+    if (!isOpen) return this.#finish(closedError());
+    if (poll.by === self) return this.#acknowledged({ serial, choice });
+    this.#isSending = true;
+    commands.answer(poll.by, { serial, choice }, (error) => {
+      this.#isSending = false;
+      if (error === null) this.#acknowledged({ serial, choice });
+      else if (!temporaryErrors.includes(error.code)) this.#refused({ serial, choice }, error);
+    });
+  }
+
+  #acknowledged({ serial, choice }: PollAnswer): void {
+    if (this.#current()?.serial === serial) {
+      this.#put(this.#context.self, choice);
+      // The record shows that this tab has answered, without revealing its choice.
+      const { own } = this.#context.presence;
+      const room = this.#context.document.version?.document;
+      // The host needs the record in order to count participation in a co-host's poll.
+      if (room?.participation && room.poll?.by !== room.host) own.write({ answered: serial });
+      else own.writeLazily({ answered: serial });
+    }
+    if (this.#stored.serial === serial && this.#stored.pending === choice) this.#finish(null);
+    else this.sendPending();
+  }
+
+  #refused({ serial, choice }: PollAnswer, error: QuorateError): void {
+    // The next call to `sendPending` sends an answer that has replaced this one.
+    if (this.#stored.serial === serial && this.#stored.pending === choice)
+      this.#finish(error.code === 'no-poll' ? closedError() : error);
+  }
+
+  #finish(error: QuorateError | null): void {
+    this.#save({ ...this.#stored, pending: null }, reportSaveError);
+    this.#settle(error);
+  }
+
+  #settle(error: QuorateError | null): void {
+    const done = this.#onSettled;
+    this.#onSettled = null;
+    done?.(error);
+  }
+
+  /** Handles another tab's answer to the poll that this tab opened. */
+  receiveAnswer(from: NodeId, answer: PollAnswer, done: DoneCallback): void {
+    this.#accept(from, answer, done);
+    this.publishCount();
+  }
+
+  #accept(from: NodeId, answer: PollAnswer, done: DoneCallback): void {
+    const poll = this.#poll;
+    const refusal = checkAnswer(poll, answer.serial, answer.choice);
+    if (refusal !== null) return done(refusal);
+    if (poll?.by !== this.#context.self || this.#group !== undefined)
+      return done(new QuorateError('no-poll', 'Another tab opened this poll.'));
+    if (this.#context.roster.get(from)?.ticket.watch !== false)
+      return done(new QuorateError('watching', 'An observer cannot answer.'));
+    if (findSpare(this.#context.document.version?.document, from))
+      return done(new QuorateError('not-allowed', 'A spare node cannot answer.'));
+    if (!this.#put(from, answer.choice))
+      return done(new QuorateError('room-full', `A poll accepts at most ${maxTabs} answers.`));
+    // The sender stops resending once it is acknowledged, so a reload must not lose the answer after that.
+    this.#context.saver.saveSecrets({}, (error) => {
+      reportSaveError(error);
+      done(null);
+    });
+  }
+
+  /**
+   * Saves a copy of the poll's current answers, to compare with the answers given after the class discussion.
+   */
+  recordFirstRound(done: DoneCallback): void {
+    if (this.#group !== undefined) return done(null);
+    const stored = this.#current() ?? this.#empty();
+    this.#save({ ...stored, beforeDiscussion: stored.choices }, done);
+  }
+
+  /**
+   * Publishes the number of answers to the poll that this tab opened. Only large rooms need this, but once a
+   * count has been published, it is kept up to date even if the room shrinks.
+   */
+  publishCount(): void {
+    const { self, roster, reachability, presence } = this.#context;
+    const poll = this.info();
+    if (poll?.by !== self || this.#group !== undefined) return;
+    const last = roster.get(self)?.answerCount;
+    const isPublished = last?.serial === poll.serial;
+    const isDue = isPublished ? last.count !== poll.answered : reachability.isLargeRoom;
+    if (isDue) presence.own.write({ answerCount: { serial: poll.serial, count: poll.answered } });
+  }
+
+  /** Returns the poll's state for display. An absent tab counts as a participant only if it has answered. */
+  info(): PollInfo | null {
+    const poll = this.#poll;
+    if (poll === null) return null;
+    const { outcome, keepsRunPaused: _, ...rest } = poll;
+    // The poll's owner has the answers themselves; other tabs have only the unsigned records.
+    const received = new Set(this.#current()?.choices.map(({ node }) => node));
+    const hasAnswered = ({ id, answered }: TabRecord): boolean =>
+      this.hasAllAnswers ? received.has(id) : answered === poll.serial;
+    const { document, roster, reachability } = this.#context;
+    const tabs = roster.list().filter(({ id }) => !document.isRemoved(id));
+    const eligible = tabs.filter(
+      (tab) =>
+        this.#group?.members.includes(tab.id) ??
+        (!tab.ticket.watch && tab.id !== poll.by && !findSpare(document.version?.document, tab.id)),
+    );
+    const participants = eligible.filter((tab) => hasAnswered(tab) || reachability.isPresent(tab.id));
+    const respondents = participants.filter(hasAnswered).map(({ id }) => id);
+    const reported = tabs.find(({ id }) => id === poll.by && id !== this.#context.self)?.answerCount;
+    const reportedCount =
+      !this.hasAllAnswers && reported?.serial === poll.serial ? Math.min(reported.count, eligible.length) : 0;
+    return {
+      ...rest,
+      ownAnswer: this.ownAnswer,
+      pending: this.#current()?.pending ?? null,
+      participants: Math.max(participants.length, reportedCount),
+      answered: Math.max(respondents.length, reportedCount),
+      respondents,
+      counts: outcome ?? (this.#group?.members.includes(this.#context.self) ? null : this.counts()),
+      correctChoice: outcome?.correctChoice ?? null,
+      ...(outcome?.replies && { replies: outcome.replies }),
+    };
+  }
+
+  /** Records a poll answer without waiting for the disk write. Returns false if the poll is full. */
+  #put(node: NodeId, choice: number): boolean {
+    const stored = this.#current() ?? this.#empty();
+    const before = stored.choices.find((answer) => answer.node === node);
+    if (before?.choice === choice) return true;
+    const isFull = stored.choices.length >= maxTabs;
+    const others = stored.choices.filter(
+      (answer) => answer.node !== node && (!isFull || this.#isMember(answer.node)),
+    );
+    if (others.length >= maxTabs) return false;
+    const choices = [...others, { node, choice }];
+    this.#save({ ...stored, choices }, reportSaveError);
+    return true;
+  }
+
+  /** The document lists only the latest removals. The roster has no record of a tab that was removed before those. */
+  #isMember(node: NodeId): boolean {
+    const { document, roster } = this.#context;
+    return !document.isRemoved(node) && (this.#group !== undefined || roster.get(node) !== undefined);
+  }
+
+  #save(stored: StoredPollAnswers, done: DoneCallback): void {
+    this.#context.saver.saveSecrets({ answers: stored }, done);
+    this.#context.changed.emit();
+  }
+
+  /** Returns the stored answers if they belong to the current poll, and null otherwise. */
+  #current(): StoredPollAnswers | null {
+    const poll = this.#poll;
+    if (poll !== null && this.#group !== undefined)
+      return { ...this.#empty(), choices: listGroupPollAnswers(poll, this.#group) };
+    return poll !== null && this.#stored.serial === poll.serial ? this.#stored : null;
+  }
+
+  #empty(): StoredPollAnswers {
+    return { ...emptyStoredAnswers, serial: this.#poll?.serial ?? 0 };
+  }
+}
+
+const reportSaveError = createFailureLogger('An answer could not be saved to disk');
+
+function closedError(): QuorateError {
+  return new QuorateError('no-poll', 'The poll closed before your answer was confirmed.');
+}
+
+function checkAnswer(poll: Poll | null, serial: number, choice: number): QuorateError | null {
+  if (poll === null || poll.serial !== serial) return new QuorateError('no-poll', 'That poll has ended.');
+  if (!isPollAcceptingAnswers(poll))
+    return new QuorateError('no-poll', 'The poll no longer accepts answers.');
+  return checkChoice(poll, choice);
+}

@@ -1,0 +1,131 @@
+import { CounterSchema, evictOldest, type NodeId } from '@quorate/protocols/core';
+import {
+  type Applicant,
+  findAdmissionRefusal,
+  isListed,
+  type Member,
+  MemberSchema,
+  signalingLimits,
+} from '@quorate/runtime/wire';
+import * as v from 'valibot';
+import type { RoomInfo } from '../../../api/types.js';
+import type { Scheduler } from '../../../net/index.js';
+import type { RoomDocuments } from '../../state/replication/room-documents.js';
+import type { Roster } from '../tabs/roster.js';
+import type { Admission } from './admission.js';
+
+/** The members that a host or co-host has seen, each with the epoch in which it last saw them. */
+export const StoredMembersSchema = v.array(v.object({ ...MemberSchema.entries, epoch: CounterSchema }));
+export type StoredMembers = v.InferOutput<typeof StoredMembersSchema>;
+
+export type AdmittedMembersDependencies = {
+  readonly admission: Admission;
+  readonly roster: Pick<Roster, 'list'>;
+  readonly document: Pick<RoomDocuments, 'version'>;
+};
+
+/** The host's or a co-host's list of everyone who holds a valid ticket, whether or not they have ever connected. */
+export class AdmittedMembers {
+  readonly #context: AdmittedMembersDependencies;
+  #seen: StoredMembers;
+
+  constructor(context: AdmittedMembersDependencies, stored: StoredMembers) {
+    this.#context = context;
+    this.#seen = stored;
+  }
+
+  /** The members that this tab has admitted or has seen on the server. Removed ones are kept for their names. */
+  get seen(): StoredMembers {
+    return this.#seen;
+  }
+
+  /** Records members that hold a valid ticket now. Returns whether any of them was new. */
+  add(members: readonly Member[]): boolean {
+    const { removed, admission } = this.#context.admission.policy;
+    const kept = this.#seen.filter((member) => this.#isValid(member) || removed.includes(member.nodeId));
+    const known = new Set(kept.map(({ nodeId }) => nodeId));
+    const added = members
+      .filter(({ nodeId }) => !known.has(nodeId))
+      .map((member) => ({ ...member, epoch: admission.epoch }));
+    this.#seen = [...kept, ...added].slice(0, 2 * signalingLimits.maxMembers);
+    return added.length > 0;
+  }
+
+  /** Returns the members in order of admission. A member that only the room document names has `admittedMs` 0. */
+  list(): Member[] {
+    const { admission, document, roster } = this.#context;
+    const { listed, epoch } = admission.policy.admission;
+    const seated = document.version?.document.groupWork?.groups.flatMap(({ members }) => members) ?? [];
+    const all = [
+      ...[...listed, ...seated].map((nodeId) => ({
+        nodeId,
+        name: nodeId.slice(0, 6),
+        watch: false,
+        admittedMs: 0,
+        epoch,
+      })),
+      ...roster.list().map(({ ticket }) => ticket),
+      ...this.#seen,
+      admission.ticket,
+    ];
+    const byId = new Map(
+      all.filter((member) => this.#isValid(member)).map((member) => [member.nodeId, member]),
+    );
+    return [...byId.values()].sort((a, b) => a.admittedMs - b.admittedMs);
+  }
+
+  /** Returns the members whose tickets a new epoch keeps valid. */
+  listIds(): NodeId[] {
+    return this.list()
+      .slice(0, signalingLimits.maxMembers)
+      .map(({ nodeId }) => nodeId);
+  }
+
+  /** Adds the removed members that have never sent a record, so that they can be readmitted too. */
+  completeRemoved(withRecords: RoomInfo['removed']): RoomInfo['removed'] {
+    const missing = new Set(this.#context.admission.policy.removed);
+    for (const { id } of withRecords) missing.delete(id);
+    const others = this.#seen.filter(({ nodeId }) => missing.has(nodeId));
+    return [...withRecords, ...others.map(({ nodeId: id, name }) => ({ id, name }))];
+  }
+
+  #isValid({ nodeId, epoch }: StoredMembers[number]): boolean {
+    const { policy } = this.#context.admission;
+    return (
+      findAdmissionRefusal(policy, nodeId) === null &&
+      (epoch >= policy.admission.epoch || isListed(policy, nodeId))
+    );
+  }
+}
+
+/** An applicant asks every second. One that has not asked for this many real ms has left. */
+const expiryMs = 15_000;
+
+/** The applicants that are waiting outside a locked room, as the host or a co-host sees them. */
+export class WaitingList {
+  readonly #admission: Admission;
+  readonly #scheduler: Pick<Scheduler, 'now'>;
+  readonly #entries = new Map<NodeId, Applicant & { readonly atMs: number }>();
+
+  constructor(admission: Admission, scheduler: Pick<Scheduler, 'now'>) {
+    this.#admission = admission;
+    this.#scheduler = scheduler;
+  }
+
+  add(applicant: Applicant): void {
+    // Expired entries must not displace the applicant who has waited longest.
+    for (const [nodeId, { atMs }] of this.#entries)
+      if (this.#scheduler.now() - atMs >= expiryMs) this.#entries.delete(nodeId);
+    this.#entries.set(applicant.nodeId, { ...applicant, atMs: this.#scheduler.now() });
+    evictOldest(this.#entries, signalingLimits.maxMembers);
+  }
+
+  /** Returns the applicants in order of arrival. */
+  list(): Applicant[] {
+    return [...this.#entries.values()].filter(
+      ({ nodeId, atMs }) =>
+        this.#scheduler.now() - atMs < expiryMs &&
+        findAdmissionRefusal(this.#admission.policy, nodeId) === 'room-locked',
+    );
+  }
+}

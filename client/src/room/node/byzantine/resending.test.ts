@@ -1,0 +1,46 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
+import { QuorateError, type QuorateErrorCode } from '../../../api/error.js';
+import type { RoomDocumentVersion } from '../../state/document/signed.js';
+import type { DoneCallback } from '../../state/done-callback.js';
+import { RemoteCommands } from '../remote-commands/remote-commands.js';
+import { CollusionReporter } from './collusion.js';
+
+const refuseWith = (code: QuorateErrorCode) =>
+  vi.fn((_to: string, _command: unknown, done: DoneCallback) => done(new QuorateError(code, 'Refused.')));
+
+test('resends a poll answer after temporary failures, but not after a permanent refusal', async () => {
+  const sim = createSimulatedRoom(2, 3);
+  const { quorate } = sim.tab(1);
+  await sim.waitFor(sim.host.quorate.polls.open({ topic: 'own', about: ['Lunch?'], choices: ['a', 'b'] }));
+  sim.advanceUntil(() => quorate.room().poll !== null);
+  const send = vi.spyOn(RemoteCommands.prototype, 'answer').mockImplementation(refuseWith('room-full'));
+  onTestFinished(() => send.mockRestore());
+  for (const code of ['unreachable', 'busy', 'watching'] as const)
+    send.mockImplementationOnce(refuseWith(code));
+  await expect(sim.waitFor(quorate.polls.answer(0))).rejects.toMatchObject({ code: 'room-full' });
+  expect(send).toHaveBeenCalledTimes(4);
+  expect(quorate.room().poll?.pending).toBeNull();
+});
+
+test.each([
+  ['unreachable', true],
+  ['not-running', true],
+  ['unknown-node', false],
+  ['bad-fault', false],
+] as const)('resends a withdrawal from collusion that failed with %s: %s', (code, isResent) => {
+  const send = refuseWith(code);
+  const version = {
+    document: { host: 'host', runs: [{ id: 'run', running: true }] },
+    coHostList: { coHosts: [] },
+  };
+  const reporter = new CollusionReporter({
+    document: { version: version as unknown as RoomDocumentVersion },
+    reachability: { findActingTab: ([first]) => first },
+    ownSpec: () => null,
+    send,
+  });
+  reporter.reportChange('run');
+  reporter.refresh();
+  expect(send).toHaveBeenCalledTimes(isResent ? 2 : 1);
+});

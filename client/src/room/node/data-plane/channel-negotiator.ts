@@ -1,0 +1,155 @@
+import { compareIds, type NodeId } from '@quorate/protocols/core';
+import { BACKUP_CHANNEL_OFFSET, type Mesh, type Scheduler } from '../../../net/index.js';
+import type { NodeHandle } from '../../../node/index.js';
+
+/**
+ * The lowest WebRTC data channel id used for channels between node workers. Lower ids are reserved for
+ * channels between pages.
+ */
+const firstChannelId = 65;
+const channelIdCount = 100;
+/** How long both ends may take to start using a new channel, in ms. */
+const setupMs = 3_000;
+/** Maximum number of replacements per link. The peer's browser may be unable to transfer a channel. */
+const maxReplacements = 3;
+
+export type ChannelNegotiatorDependencies = {
+  readonly self: NodeId;
+  readonly mesh: Pick<Mesh, 'openChannel'>;
+  readonly scheduler: Pick<Scheduler, 'after'>;
+  /** Returns this tab's node, or null if the page only observes. */
+  readonly nodeHandle: () => Pick<NodeHandle, 'attachChannel' | 'dropChannel'> | null;
+  /** Returns whether this tab's node may exchange messages with the peer's node. */
+  readonly isUp: (peer: NodeId) => boolean;
+  /** Asks the peer's page to open its end of the channel with this id. */
+  readonly sendChannelId: (peer: NodeId, id: number) => void;
+};
+
+/**
+ * Sets up direct data channels between the Web Workers that run two tabs' nodes. Both ends must use the same
+ * channel id, so the tab with the smaller node id chooses it. Each page then opens its end and transfers it
+ * to its worker, so that rendering cannot delay the frames. Until then, frames go through the pages.
+ */
+export class DataChannelNegotiator {
+  readonly #context: ChannelNegotiatorDependencies;
+  readonly #channelIds = new Map<NodeId, number>();
+  /**
+   * The id of the data channel that this tab closed when its link to a peer fell back to the server relay, by
+   * peer. The peer may still consider that channel open.
+   */
+  readonly #abandonedIds = new Map<NodeId, number>();
+  /** The peers whose current channel has a backup. */
+  readonly #backedUp = new Set<NodeId>();
+  /** The id of each channel that this tab has chosen, once it has had time to open. */
+  readonly #settledIds = new Map<NodeId, number>();
+  readonly #replacements = new Map<NodeId, number>();
+
+  constructor(context: ChannelNegotiatorDependencies) {
+    this.#context = context;
+  }
+
+  /** Opens a channel now that the two nodes may exchange messages. */
+  peerUp(peer: NodeId): void {
+    const { sendChannelId } = this.#context;
+    const currentId = this.#channelIds.get(peer);
+    if (!this.#isInitiator(peer)) {
+      if (currentId !== undefined) this.#open(peer, currentId);
+      return;
+    }
+    const id =
+      currentId === undefined
+        ? firstChannelId
+        : firstChannelId + ((currentId + 1 - firstChannelId) % channelIdCount);
+    if (!this.#open(peer, id)) return;
+    this.#channelIds.set(peer, id);
+    sendChannelId(peer, id);
+    this.#context.scheduler.after(setupMs, () => this.#settledIds.set(peer, id));
+  }
+
+  /**
+   * Replaces a channel that the peer should be using but is not, because its frames still come through the pages. A tab
+   * that is still joining can miss the channel's id.
+   */
+  noteFrameViaPage(peer: NodeId): void {
+    const [id, count] = [this.#channelIds.get(peer), this.#replacements.get(peer) ?? 0];
+    if (id === undefined || this.#settledIds.get(peer) !== id) return;
+    this.#settledIds.delete(peer);
+    if (count >= maxReplacements || !this.#context.isUp(peer)) return;
+    this.#replacements.set(peer, count + 1);
+    this.peerUp(peer);
+  }
+
+  /**
+   * Sets up a new data channel to the peer after this tab's worker has restarted. The peer may not have
+   * noticed that the old channel is gone.
+   */
+  restarted(peer: NodeId): void {
+    const id = this.#channelIds.get(peer);
+    if (this.#isInitiator(peer)) this.peerUp(peer);
+    else if (id !== undefined) this.#context.sendChannelId(peer, id);
+  }
+
+  /** Opens a backup of the current channel on a second connection, and asks the peer to open its end. */
+  openBackup(peer: NodeId): void {
+    const { isUp, sendChannelId } = this.#context;
+    const id = this.#channelIds.get(peer);
+    if (id === undefined || !isUp(peer) || this.#backedUp.has(peer)) return;
+    this.#backedUp.add(peer);
+    if (this.#open(peer, id + BACKUP_CHANNEL_OFFSET)) sendChannelId(peer, id + BACKUP_CHANNEL_OFFSET);
+  }
+
+  peerDown(peer: NodeId): void {
+    this.#replacements.delete(peer);
+    this.#backedUp.delete(peer);
+    // The initiator remembers its last id, because the next one must be different.
+    if (!this.#isInitiator(peer)) this.#channelIds.delete(peer);
+    this.#abandonedIds.delete(peer);
+  }
+
+  /**
+   * Handles a link's switch between WebRTC and the server relay. Data channels need WebRTC, so while the link
+   * is relayed, the workers' frames go through their pages instead.
+   */
+  onPathChanged(peer: NodeId, isRelayed: boolean): void {
+    const { nodeHandle, isUp, sendChannelId } = this.#context;
+    const [currentId, abandonedId] = [this.#channelIds.get(peer), this.#abandonedIds.get(peer)];
+    if (isRelayed) nodeHandle()?.dropChannel(peer);
+    if (this.#isInitiator(peer)) {
+      if (!isRelayed && isUp(peer)) this.peerUp(peer);
+    } else if (isRelayed && currentId !== undefined) {
+      this.#channelIds.delete(peer);
+      this.#abandonedIds.set(peer, currentId);
+    } else if (!isRelayed && abandonedId !== undefined) {
+      sendChannelId(peer, abandonedId);
+    }
+  }
+
+  /**
+   * Handles a data channel id sent by a peer. From the peer that chooses ids (the one with the smaller node
+   * id), it means "open this channel". From the other peer, it means "replace this channel". Either may send
+   * the id of the current channel's backup.
+   */
+  receive(from: NodeId, id: number): void {
+    if (id - BACKUP_CHANNEL_OFFSET === this.#channelIds.get(from)) return this.openBackup(from);
+    const isUp = this.#context.isUp(from);
+    if (this.#isInitiator(from)) {
+      if (isUp && id === this.#channelIds.get(from)) this.peerUp(from);
+    } else if (id >= firstChannelId && id < firstChannelId + channelIdCount) {
+      this.#channelIds.set(from, id);
+      this.#abandonedIds.delete(from);
+      if (isUp) this.#open(from, id);
+    }
+  }
+
+  #isInitiator(peer: NodeId): boolean {
+    return compareIds(this.#context.self, peer) < 0;
+  }
+
+  #open(peer: NodeId, id: number): boolean {
+    const { mesh, nodeHandle } = this.#context;
+    const isBackup = id >= BACKUP_CHANNEL_OFFSET;
+    if (!isBackup) this.#backedUp.delete(peer);
+    const channel = mesh.openChannel(peer, id);
+    return channel !== null && nodeHandle()?.attachChannel(peer, channel, isBackup) === true;
+  }
+}

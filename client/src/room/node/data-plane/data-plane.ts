@@ -1,0 +1,348 @@
+import {
+  type AnyProtocolManifest,
+  getProcessNamesForNode,
+  type NodeId,
+  parsePublicOptions,
+  type RunId,
+} from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import type { BreakpointHit } from '@quorate/runtime';
+import { listIssuers } from '@quorate/runtime/wire';
+import { leftRoomCrashReason } from '../../../api/availability.js';
+import { Listeners } from '../../../net/index.js';
+import type { NodeHandle, NodeListener, NodeSettings } from '../../../node/index.js';
+import type { Admission } from '../../members/admission/admission.js';
+import type { TraceExchange } from '../../observation/trace/trace-exchange.js';
+import type { RoomSaver } from '../../room-saver.js';
+import type { DocumentChange } from '../../state/changes/changes.js';
+import { listControllers, listNodesWithControlPermission } from '../../state/changes/permissions.js';
+import {
+  findPendingBreakpoint,
+  listBreakpointsForNode,
+  recordBreakpointHit,
+} from '../../state/document/breakpoints.js';
+import {
+  findActiveRun,
+  findActiveRunForNode,
+  isUnusedSpare,
+  nodeRunsServer,
+  type RoomDocument,
+  type RunEntry,
+  upsertRun,
+} from '../../state/document/document.js';
+import { listDistrusted } from '../../state/document/replaced-keys.js';
+import type { RoomDocumentVersion } from '../../state/document/signed.js';
+import { listGroupNodes } from '../../state/document/spares.js';
+import type { DoneCallback } from '../../state/done-callback.js';
+import type { RoomServices } from '../../transport/control-plane/control-plane.js';
+import type { RoomLinks } from '../../transport/links/room-links.js';
+import type { Tunnels } from '../../transport/tunnels/tunnels.js';
+import { NodePeerTracker } from './node-peers.js';
+import { selectRunsToEnd } from './run-disks.js';
+
+/** The reason recorded when a user crashes a node deliberately. Such a crash is not logged as a failure. */
+export const manualCrashReason = 'crashed by button';
+const breakpointCrashReason = 'crashed at a breakpoint';
+/**
+ * Maximum room size at which a protocol gets a direct link to every peer that it requests. Larger rooms
+ * forward some traffic through other tabs, which makes heartbeats and retransmissions several times as
+ * costly.
+ */
+const maxTabsWithRequestedLinks = 32;
+/** How long a node stays paused for a reported hit that the document does not record, in real ms. */
+const provisionalPauseMs = 5_000;
+
+export type DataPlaneDependencies = RoomServices & {
+  /** Starts this tab's node worker. Null if the page only observes. */
+  readonly createNode: ((listener: NodeListener) => NodeHandle) | null;
+  readonly admission: Admission;
+  readonly saver: Pick<RoomSaver, 'keptRuns' | 'save'>;
+  readonly trace: TraceExchange;
+  readonly tunnels: Tunnels;
+  readonly links: RoomLinks;
+};
+
+/**
+ * Connects this tab's node to its room. It configures the node from the room document and carries the node's
+ * frames over the room's links.
+ */
+export class DataPlane {
+  readonly #changeRequested = new Listeners<[change: DocumentChange, done: DoneCallback]>();
+  /** Subscribes to the document changes that record breakpoint hits. The subscriber must call `done`. */
+  readonly onChangeRequest = this.#changeRequested.add;
+  readonly nodeHandle: NodeHandle | null;
+  readonly peers: NodePeerTracker;
+  readonly #context: DataPlaneDependencies;
+  /** The ids of the breakpoints that this tab's node has hit and that the document does not show as hit yet. */
+  readonly #unrecordedHits = new Set<string>();
+  /** The reports that have paused this tab's node since the document last changed. */
+  readonly #followedReports = new Set<string>();
+  #cancelResume: (() => void) | null = null;
+  #appliedChanges = 0;
+
+  constructor(context: DataPlaneDependencies) {
+    const { mesh, controlPlane, tunnels, reachability, trace, document, self, createNode } = context;
+    this.#context = context;
+    this.peers = new NodePeerTracker({
+      self,
+      mesh,
+      tunnels,
+      scheduler: context.scheduler,
+      allowsTunnel: (peer) => this.#allowsTunnel(peer),
+      sendChannelId: (peer, id) => controlPlane.send(peer, { type: 'nodeChannel', id }),
+      nodeHandle: () => this.nodeHandle ?? null,
+      linked: reachability.peers,
+      hasNoRunningNode: (peer) => {
+        const tab = context.presence.roster.get(peer);
+        return tab?.ticket.watch === true || tab?.nodeState === 'crashed';
+      },
+      isRemoved: (peer) => document.isRemoved(peer),
+      isInSameRun: (peer) =>
+        reachability.isInScope(peer) &&
+        !isUnusedSpare(document.version?.document ?? null, document.ownRun, peer),
+    });
+    this.nodeHandle = createNode?.(this.#listener()) ?? null;
+    if (this.nodeHandle !== null) trace.attachNode(this.nodeHandle);
+    mesh.on({
+      onChange: (peer) => this.peers.checkLinkRequest(peer),
+      onPath: (peer, isRelayed) => this.peers.channels.onPathChanged(peer, isRelayed),
+    });
+  }
+
+  get #document(): RoomDocument | null {
+    return this.#context.document.version?.document ?? null;
+  }
+
+  #allowsTunnel(peer: NodeId): boolean {
+    const { self, document, reachability } = this.#context;
+    const run = document.ownRun;
+    if (run === null || reachability.tabCount <= maxTabsWithRequestedLinks) return false;
+    return !run.servers.includes(self) || !run.servers.includes(peer);
+  }
+
+  /** Applies a new version of the room document. */
+  applyVersion(version: RoomDocumentVersion): void {
+    const { document } = version;
+    const { self, links, presence } = this.#context;
+    const run = findActiveRunForNode(document, self);
+    // A pause must reach the servers at once, and gossip takes seconds to bypass a tab that has closed or is asleep.
+    const isSigner = listControllers(version).includes(self);
+    links.setRunServers(run?.servers ?? [], run !== null && (isSigner || nodeRunsServer(run, self)));
+    // Update peers first, so that a new run does not start by contacting members of another group.
+    this.peers.updateAll();
+    if (this.nodeHandle === null) return;
+    const { ticket, policy } = this.#context.admission;
+    this.nodeHandle.settings.setAdmission({
+      ticket,
+      code: policy.code,
+      host: policy.host,
+      issuers: listIssuers(policy),
+    });
+    this.nodeHandle.settings.setAdministrators(listNodesWithControlPermission(version));
+    this.#endRuns(version, run?.id ?? null);
+    this.#followedReports.clear();
+    this.#cancelResume?.();
+    this.#cancelResume = null;
+    this.#configureNode();
+    // A skipped version may have resumed the run. A lesson then waits for this node to report the new pause.
+    const changeCount = document.changes.reduce((sum, { count }) => sum + count, 0);
+    if (
+      run?.paused === true &&
+      changeCount !== this.#appliedChanges + 1 &&
+      changeCount !== this.#appliedChanges
+    )
+      this.nodeHandle.requestKeyframe();
+    this.#appliedChanges = changeCount;
+    presence.own.writeLazily(this.nodeHandle.alive ? { nodeState: run === null ? 'idle' : 'running' } : {});
+  }
+
+  #endRuns(version: RoomDocumentVersion, active: RunId | null): void {
+    const { saver } = this.#context;
+    const { kept, ended } = selectRunsToEnd(saver.keptRuns, version, active);
+    for (const id of ended) this.nodeHandle?.settings.endRun(id);
+    if (kept.join() === saver.keptRuns.join()) return;
+    saver.keptRuns = kept;
+    saver.save();
+  }
+
+  /** Restarts this tab's node if it has crashed. */
+  restartNode(): void {
+    if (this.nodeHandle === null || this.nodeHandle.alive) return;
+    const { document, presence } = this.#context;
+    this.nodeHandle.restart();
+    this.peers.restarted();
+    for (const [peer, { roundTripMs }] of this.#context.mesh.links())
+      if (roundTripMs !== null) this.nodeHandle.reportRoundTrip(peer, roundTripMs);
+    presence.own.write({ nodeState: document.ownRun === null ? 'idle' : 'running' });
+    // Broadcast now, or a run that starts next would show this node as crashed.
+    presence.own.publish();
+  }
+
+  receive(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean): void {
+    if (this.#context.document.isRemoved(from)) return;
+    this.nodeHandle?.receive(from, frame, isBulk);
+    if (!isBulk) this.peers.channels.noteFrameViaPage(from);
+  }
+
+  /**
+   * Handles the report that node `by` has hit a breakpoint. If the breakpoint pauses the run, this tab's node
+   * pauses at once. The host, or a co-host in its absence, records the hit in the room document.
+   */
+  onBreakpointHit(by: NodeId, id: RunId, breakpoint: string): void {
+    const { self, document, reachability } = this.#context;
+    const { version } = document;
+    const run = findActiveRun(this.#document, id);
+    const entry = run && findPendingBreakpoint(run, breakpoint, by);
+    if (version === null || run === null || entry === null) return;
+    if (entry.breakpoint.action === 'pause' && findActiveRunForNode(version.document, self)?.id === id)
+      this.#pauseProvisionally(`${by} ${breakpoint}`);
+    // A group's member signs the hits of its own node, so that no other tab is needed.
+    const signer = document.group === null ? reachability.findActingTab(listControllers(version)) : by;
+    // The report reaches only linked tabs, so a signer without a link needs a remote command.
+    const needsCommand = by === self && signer !== undefined && !reachability.peers.has(signer);
+    if (signer !== self && !needsCommand) return;
+    this.#changeRequested.emit({ kind: 'breakpointHit', run: id, breakpoint, node: by }, (error) => {
+      // Another node may have hit the breakpoint first, or it may have been removed or its run stopped.
+      if (error === null || error.code === 'not-pending' || error.code === 'not-running') return;
+      console.warn(`The breakpoint's hit was not recorded: ${error.message}`);
+    });
+  }
+
+  /**
+   * Pauses this tab's node until the document records a reported hit. The report may never reach a signer, and
+   * the room would then not show the pause. The pause therefore expires, and a repeated report does not renew it.
+   */
+  #pauseProvisionally(report: string): void {
+    if (this.#followedReports.has(report)) return;
+    this.#followedReports.add(report);
+    this.nodeHandle?.settings.pause();
+    this.#cancelResume ??= this.#context.scheduler.after(provisionalPauseMs, () => {
+      this.#cancelResume = null;
+      this.#configureNode();
+    });
+  }
+
+  /** Reports the breakpoints that this node has hit. Called periodically, since a report can be lost. */
+  reportBreakpointHits(): void {
+    const { self, document, reachability, controlPlane } = this.#context;
+    const run = document.ownRun;
+    if (run === null) return;
+    for (const breakpoint of [...this.#unrecordedHits]) {
+      for (const peer of reachability.peers)
+        controlPlane.send(peer, { type: 'breakpointHit', run: run.id, breakpoint });
+      this.onBreakpointHit(self, run.id, breakpoint);
+    }
+  }
+
+  #onOwnBreakpointHit({ id, action }: BreakpointHit): void {
+    if (action === 'crash') this.nodeHandle?.crash(breakpointCrashReason);
+    this.#unrecordedHits.add(id);
+    this.#configureNode();
+    this.reportBreakpointHits();
+  }
+
+  /**
+   * Configures the node from the room document, plus the node's breakpoint hits that the document does not
+   * record yet. Without those, an unrelated change would resume a paused node, and a restarted node would
+   * crash again.
+   */
+  #configureNode(): void {
+    const { self } = this.#context;
+    const document = this.#document;
+    if (document === null || this.nodeHandle === null) return;
+    let run = findActiveRunForNode(document, self);
+    for (const id of this.#unrecordedHits) {
+      const entry = run && findPendingBreakpoint(run, id, self);
+      if (run === null || entry === null) this.#unrecordedHits.delete(id);
+      else run = recordBreakpointHit(run, entry, self);
+    }
+    const runs = run === null ? document.runs : upsertRun(document.runs, run);
+    applyDocumentToNode(this.nodeHandle.settings, { ...document, runs }, self);
+  }
+
+  #listener(): NodeListener {
+    const { reachability, controlPlane, tunnels, presence, trace } = this.#context;
+    return {
+      onFrames: (frames) => {
+        for (const { to, priority, frame } of frames)
+          if (reachability.peers.has(to)) controlPlane.sendDataFrame(to, frame, priority === 'bulk');
+          else tunnels.sendFrame(to, priority, frame);
+      },
+      onWantLink: (peer, owner, wanted) => this.peers.want(peer, owner, wanted),
+      onWantBackup: (peer) => this.peers.channels.openBackup(peer),
+      onBreakpointHit: (_run, hit) => this.#onOwnBreakpointHit(hit),
+      onTrace: (chunk) => trace.addOwnChunk(chunk),
+      onSummary: (summary) => trace.publishSummary(summary),
+      onCrash: (reason) => {
+        if (![manualCrashReason, breakpointCrashReason, leftRoomCrashReason].includes(reason))
+          console.error(`This tab's node has crashed: ${reason}`);
+        presence.own.write({ nodeState: 'crashed' });
+        presence.own.publish();
+      },
+      onQuotaExceeded: (overrun) => this.#context.quotas.exceeded.emit(overrun),
+      onViolation: (from, code, message) => controlPlane.refuse(from, { plane: 'data', code, message }),
+    };
+  }
+}
+
+/** Configures the node `self` to match the room document: its run, membership, speed, faults and breakpoints. */
+function applyDocumentToNode(settings: NodeSettings, document: RoomDocument, self: NodeId): void {
+  const run = findActiveRunForNode(document, self);
+  settings.leaveRunsExcept(run?.id ?? null);
+  const protocol = run === null ? null : findSupportedProtocolManifest(run);
+  if (run === null || protocol === null) return;
+  settings.setMembership(run.id, {
+    servers: run.servers,
+    retired: run.retired,
+    spares: document.spares.filter(({ node }) => run.servers.includes(node)),
+    participants: listParticipants(document, run, protocol),
+    // A broadcast has no list of participants from which a lesson could omit a node.
+    removed: [
+      ...listDistrusted(document),
+      ...document.spares.flatMap(({ node }) => (run.servers.includes(node) ? [] : node)),
+      ...((protocol.kind === 'broadcast' && document.lesson?.excluded) || []),
+    ],
+  });
+  // Resume only after the breakpoints are set, because the very first event may hit one.
+  settings.setSpeed(run.speed, run.paused || settings.isPaused);
+  settings.joinRun({
+    run: run.id,
+    protocol: run.protocol,
+    voters: run.voters,
+    options: run.options,
+    instances: getProcessNamesForNode(protocol, nodeRunsServer(run, self)),
+    faults: run.faults,
+    breakpoints: listBreakpointsForNode(run, self),
+  });
+  settings.setSpeed(run.speed, run.paused);
+}
+
+/** Returns the nodes whose messages are accepted in a run, or null for all. */
+function listParticipants(
+  document: RoomDocument,
+  run: RunEntry,
+  { kind }: AnyProtocolManifest,
+): readonly NodeId[] | null {
+  const { lesson } = document;
+  // A spectator's command would make a lesson's text untrue. In a broadcast, every tab forwards messages.
+  if (lesson !== null && kind !== 'broadcast') return [...run.servers, lesson.by];
+  return listGroupNodes(document)?.filter((node) => !isUnusedSpare(document, run, node)) ?? null;
+}
+
+/**
+ * Returns the description (manifest) of a run's protocol. Returns null if this page does not support the
+ * protocol or its options, for example because the host runs a newer version.
+ */
+function findSupportedProtocolManifest(run: RunEntry): AnyProtocolManifest | null {
+  try {
+    const protocol = findManifest(run.protocol);
+    if (protocol !== null) {
+      parsePublicOptions(protocol, run.options);
+      return protocol;
+    }
+    console.error(`Unknown protocol ${run.protocol}: this page is older than the host's, so reload it.`);
+  } catch (cause) {
+    console.error(`Cannot parse the options of run ${run.id}:`, cause);
+  }
+  return null;
+}

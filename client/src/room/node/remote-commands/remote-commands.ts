@@ -1,0 +1,344 @@
+import { clipText, evictOldest, type NodeId, type QuotaOverrun } from '@quorate/protocols/core';
+import type { Submission } from '@quorate/protocols/custom';
+import { QuorateError, stepErrorMessages, toResultBytesOrError } from '../../../api/error.js';
+import type { CodeOffer } from '../../../api/types.js';
+import { Listeners, type Mesh, type Scheduler, type SendOutcome } from '../../../net/index.js';
+import type { RequestOutcome } from '../../../node/index.js';
+import type { GroupSync } from '../../groups/group-sync.js';
+import type { Reachability } from '../../members/tabs/reachability.js';
+import { maxTabs, type Roster } from '../../members/tabs/roster.js';
+import { type DocumentChange, isControl } from '../../state/changes/changes.js';
+import {
+  checkByzantinePermission,
+  checkControlPermission,
+  checkCrashOrRestartPermission,
+  checkDocumentChangePermission,
+  checkLessonRules,
+  createPermissionDeniedError,
+  getRoomRole,
+  isActivityChange,
+  listSigners,
+} from '../../state/changes/permissions.js';
+import { createSecretRunError, isRunSecret } from '../../state/document/breakpoints.js';
+import type { PollAnswer } from '../../state/document/poll.js';
+import { findSpare } from '../../state/document/spares.js';
+import type { DoneCallback } from '../../state/done-callback.js';
+import type { ChangeOptions } from '../../state/replication/document-replica.js';
+import type { RoomDocuments } from '../../state/replication/room-documents.js';
+import type { ControlMessage } from '../../transport/control-plane/messages.js';
+import type { PeerClocks } from '../../transport/control-plane/peer-clocks.js';
+import {
+  type ByzantineCommand,
+  canUseTunnel,
+  hasDeadline,
+  isByzantineCommand,
+  type NodeAction,
+  type RemoteCommand,
+  type SpareCommand,
+} from '../../transport/control-plane/remote-command.js';
+import type { RoomQuotas } from '../../transport/control-plane/room-quotas.js';
+import type { RoomLinks } from '../../transport/links/room-links.js';
+import type { Tunnels } from '../../transport/tunnels/tunnels.js';
+import { type DataPlane, manualCrashReason } from '../data-plane/data-plane.js';
+import { PendingCommands } from './pending-commands.js';
+
+/** Maximum number of commands in progress per sending tab. */
+const maxInProgress = 64;
+/**
+ * The interval, in real ms, for resending a reply that could not be sent because the link's send queue was
+ * full.
+ */
+const replyRetryMs = 250;
+
+/** The remote command with which a student can do each of a lesson's tasks. */
+const taskCommands = { closeTab: 'crash', reopenTab: 'restart', becomeByzantine: null } as const;
+
+export type RemoteCommandsDependencies = {
+  readonly mesh: Pick<Mesh, 'links'>;
+  readonly quotas: RoomQuotas;
+  readonly self: NodeId;
+  readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
+  readonly clocks: PeerClocks;
+  readonly document: RoomDocuments;
+  readonly changed: Listeners<[]>;
+  readonly reachability: Pick<Reachability, 'isPresent' | 'findActingTab'>;
+  readonly roster: Pick<Roster, 'get'>;
+  readonly tunnels: Pick<Tunnels, 'send'>;
+  readonly links: Pick<RoomLinks, 'withLink' | 'ensureServerLinks'>;
+  readonly groupSync: Pick<GroupSync, 'sendDocument'>;
+  readonly dataPlane: Pick<DataPlane, 'nodeHandle' | 'restartNode'>;
+};
+
+type Received = Extract<ControlMessage, { type: 'command' | 'commandReply' | 'commandExpired' }>;
+
+/**
+ * Sends remote commands to other tabs and executes theirs. The link authenticates the sender. Permissions are
+ * checked before a command is sent, and again by the tab that executes it.
+ */
+export class RemoteCommands {
+  readonly #byzantineReceived = new Listeners<[by: NodeId, command: ByzantineCommand, done: DoneCallback]>();
+  readonly #answerReceived = new Listeners<[from: NodeId, answer: PollAnswer, done: DoneCallback]>();
+  /** Subscribes to permitted commands about this node's Byzantine behaviour. The subscriber must call `done`. */
+  readonly onByzantineCommand = this.#byzantineReceived.add;
+  /** Subscribes to other tabs' poll answers. The subscriber must call `done`. */
+  readonly onPollAnswer = this.#answerReceived.add;
+  readonly #overrunReported = new Listeners<[reporter: NodeId, overrun: QuotaOverrun]>();
+  readonly onOverrunReport = this.#overrunReported.add;
+  /** The code that executes these commands is not in the first download, and replaces this function. */
+  executeSpareCommand = (_from: NodeId, _command: SpareCommand, done: DoneCallback): void =>
+    done(new QuorateError('busy', 'This tab is still loading.'));
+  /** Refuses claims to seats until a `ClaimChecker` has been loaded and replaces this function. */
+  checkClaim = ({ kind }: DocumentChange, _by: NodeId): QuorateError | null =>
+    kind === 'claimSeat' || kind === 'answerClaim'
+      ? new QuorateError('busy', 'This tab is still loading.')
+      : null;
+  readonly #context: RemoteCommandsDependencies;
+  readonly #pending: PendingCommands;
+  /** Number of commands in progress, by sender. Senders with none have no entry. */
+  readonly #inProgress = new Map<NodeId, number>();
+  readonly #offers = new Map<NodeId, CodeOffer>();
+
+  constructor(context: RemoteCommandsDependencies) {
+    this.#context = context;
+    this.#pending = new PendingCommands(context.scheduler, (to, id, command, deadline) => {
+      // Send the document first. In a large room, broadcasts take other routes than commands and may arrive
+      // later.
+      const document = context.document.version?.signed ?? null;
+      if (context.document.group !== null && ['node', 'runSpares'].includes(command.type))
+        context.groupSync.sendDocument(to);
+      else context.tunnels.send(to, { type: 'sync', document, tabs: [], wantsReply: false });
+      const expiry = hasDeadline(command) && { deadline: context.clocks.convert(to, deadline) };
+      return context.tunnels.send(to, { type: 'command', id, command, ...expiry });
+    });
+  }
+
+  /**
+   * Changes the room document. The host and co-hosts sign it themselves; other permitted tabs ask one of them
+   * to. A group's members sign the changes to its activity.
+   */
+  change(change: DocumentChange, done: DoneCallback, options?: ChangeOptions): void {
+    const { self, document, reachability, dataPlane } = this.#context;
+    const { version } = document;
+    const refusal = checkDocumentChangePermission(version, self, change);
+    if (refusal !== null || version === null) return done(createPermissionDeniedError(refusal ?? 'not-host'));
+    if (dataPlane.nodeHandle === null)
+      return done(new QuorateError('watching', 'This page is only an observer.'));
+    const obstacle = this.checkClaim(change, self);
+    if (obstacle !== null) return done(obstacle);
+    const isOfGroup = document.group !== null && isActivityChange(change);
+    if (isOfGroup && !this.#context.quotas.admit('groupChanges', self)) return done(createQuotaError());
+    if (isOfGroup || getRoomRole(version, self) !== 'student')
+      return document.change(change, self, done, options);
+    const signer = reachability.findActingTab(listSigners(version));
+    if (signer === undefined)
+      return done(
+        new QuorateError('unreachable', 'Neither the host nor a co-host is present to sign this change.'),
+      );
+    const seen = isControl(change) && { precondition: document.getPrecondition(change) };
+    this.#send(signer, { type: 'change', change, ...seen }, (error) => {
+      // The new version arrived before the reply and may still be being verified.
+      if (error === null) document.whenSettled(() => done(null));
+      else done(error);
+    });
+  }
+
+  /** Performs an action on a node, either this tab's or another's, if this tab is permitted to. */
+  sendToNode(node: NodeId, action: NodeAction, done: DoneCallback): void {
+    const { self, reachability, roster } = this.#context;
+    const refusal = this.#refusal(self, node, action);
+    if (refusal !== null) return done(refusal);
+    if (node === self) return this.#applyToNode(self, action, done);
+    if (roster.get(node) === undefined)
+      return done(new QuorateError('unknown-node', `There is no tab ${node} in this room.`));
+    if (!reachability.isPresent(node))
+      return done(
+        new QuorateError('unreachable', `${node} is not present. If its tab is closed, open it again.`),
+      );
+    this.#send(node, { type: 'node', action }, done);
+  }
+
+  sendSpareCommand(to: NodeId, command: SpareCommand, done: DoneCallback): void {
+    if (to === this.#context.self) this.executeSpareCommand(to, command, done);
+    else this.#send(to, command, done);
+  }
+
+  /** Sends a poll answer to the tab that opened the poll. */
+  answer(to: NodeId, answer: PollAnswer, done: DoneCallback): void {
+    if (this.#context.reachability.isPresent(to)) return this.#send(to, { type: 'answer', answer }, done);
+    done(new QuorateError('unreachable', 'The tab that opened the poll is not connected.'));
+  }
+
+  /** Reports a member that has exceeded a quota to the host or a co-host. */
+  reportOverrun(to: NodeId, overrun: QuotaOverrun, done: DoneCallback): void {
+    this.#send(to, { type: 'overrun', overrun }, done);
+  }
+
+  /** The latest program that each student's tab has submitted to this tab. Kept in memory only. */
+  get offers(): readonly CodeOffer[] {
+    return [...this.#offers.values()].filter(({ node }) => !this.#context.document.isRemoved(node));
+  }
+
+  /** Submits a student's program to the host. */
+  offer(submission: Submission, done: DoneCallback): void {
+    const { self, document, reachability } = this.#context;
+    const host = document.version?.document.host;
+    if (host === self) return this.#receiveOffer(self, submission, done);
+    if (host !== undefined && reachability.isPresent(host))
+      return this.#send(host, { type: 'offer', submission }, done);
+    done(new QuorateError('unreachable', 'The host is not connected.'));
+  }
+
+  #receiveOffer(node: NodeId, submission: Submission, done: DoneCallback): void {
+    const { self, document, roster, changed } = this.#context;
+    if (
+      getRoomRole(document.version, self) !== 'host' ||
+      roster.get(node)?.ticket.watch !== false ||
+      findSpare(document.version?.document, node)
+    )
+      return done(new QuorateError('not-allowed', 'Only participants can offer code, and only to the host.'));
+    this.#offers.set(node, { ...submission, node });
+    evictOldest(this.#offers, maxTabs);
+    changed.emit();
+    done(null);
+  }
+
+  /** Handles a command from a linked tab, or its reply to one of this tab's commands. */
+  receive(from: NodeId, message: Received): void {
+    if (message.type === 'commandReply') return this.#pending.onReply(from, message.id, message.error);
+    const { tunnels, scheduler, quotas, clocks } = this.#context;
+    if (message.type === 'commandExpired') {
+      clocks.record(from, message.nowMs);
+      return this.#pending.onExpired(from, message.id);
+    }
+    if (message.deadline !== undefined && clocks.isExpired(message.deadline))
+      return void tunnels.send(from, { type: 'commandExpired', id: message.id, nowMs: scheduler.now() });
+    const reply = (error: QuorateError | null): SendOutcome =>
+      tunnels.send(from, {
+        type: 'commandReply',
+        id: message.id,
+        error: error === null ? null : { code: error.code, message: clipText(error.message, 512) },
+      });
+    if (!quotas.admit(message.command.type === 'change' ? 'roomChanges' : 'commands', from))
+      return void reply(createQuotaError());
+    if ((this.#inProgress.get(from) ?? 0) >= maxInProgress) {
+      reply(new QuorateError('busy', 'This tab has too many commands in progress. Try again.'));
+      return;
+    }
+    this.#adjustInProgress(from, 1);
+    // Some commands have no timeout at their sender, so the reply is retried until the link accepts it or goes down.
+    const onExecuted: DoneCallback = (error) => {
+      if (reply(error) === 'overflow') scheduler.after(replyRetryMs, () => onExecuted(error));
+      else this.#adjustInProgress(from, -1);
+    };
+    // The version that grants the permission or starts the run may have just arrived and still be being
+    // verified.
+    this.#context.document.whenSettled(() => this.#execute(from, message.command, onExecuted));
+  }
+
+  /** Fails the pending commands to a tab whose link has gone down. */
+  linkLost(peer: NodeId): void {
+    this.#pending.linkLost(peer);
+  }
+
+  #adjustInProgress(sender: NodeId, delta: number): void {
+    const count = (this.#inProgress.get(sender) ?? 0) + delta;
+    if (count === 0) this.#inProgress.delete(sender);
+    else this.#inProgress.set(sender, count);
+  }
+
+  #send(to: NodeId, command: RemoteCommand, done: DoneCallback): void {
+    this.#context.links.withLink(
+      to,
+      (answered) =>
+        this.#pending.send(to, command, answered, this.#context.mesh.links().get(to)?.roundTripMs ?? 0),
+      done,
+      canUseTunnel(command),
+    );
+  }
+
+  #execute(from: NodeId, command: RemoteCommand, done: DoneCallback): void {
+    const { self, document } = this.#context;
+    const obstacle = command.type === 'change' ? this.checkClaim(command.change, from) : null;
+    if (obstacle !== null) return done(obstacle);
+    if (command.type === 'change')
+      return document.change(command.change, from, done, { precondition: command.precondition });
+    if (command.type === 'answer') return this.#answerReceived.emit(from, command.answer, done);
+    if (command.type === 'offer') return this.#receiveOffer(from, command.submission, done);
+    if (command.type === 'overrun') {
+      this.#overrunReported.emit(from, command.overrun);
+      return done(null);
+    }
+    if (command.type !== 'node') return this.executeSpareCommand(from, command, done);
+    const { action } = command;
+    const refusal = this.#refusal(from, self, action);
+    if (refusal !== null) done(refusal);
+    else this.#applyToNode(from, action, done);
+  }
+
+  #refusal(by: NodeId, target: NodeId, action: NodeAction): QuorateError | null {
+    const { version } = this.#context.document;
+    // Any server may register its own collusion. `ByzantineController` checks the sender against the run.
+    if (isByzantineCommand(action) && action.kind === 'collude') return null;
+    // Only the host and co-hosts may submit commands as another node or make it Byzantine.
+    const code =
+      isByzantineCommand(action) || isStoreCommand(action)
+        ? checkByzantinePermission(version, by, target)
+        : typeof action === 'string'
+          ? checkCrashOrRestartPermission(version, by, target)
+          : checkControlPermission(version, by);
+    if (code === null)
+      return checkLessonRules(version, by, target, (task) => action === taskCommands[task.action]);
+    const what = describeAction(action);
+    const message =
+      code === 'poll-open'
+        ? 'A poll is in progress. Wait until its outcome is revealed.'
+        : by === target
+          ? `The host does not allow students to ${what} their own node.`
+          : `Only the host and co-hosts can ${what} another tab's node.`;
+    return new QuorateError(code, message);
+  }
+
+  #applyToNode(by: NodeId, action: NodeAction, done: DoneCallback): void {
+    const { document, links, dataPlane } = this.#context;
+    const { nodeHandle } = dataPlane;
+    if (nodeHandle === null)
+      return done(new QuorateError('watching', 'This page is only an observer and has no node.'));
+    if (isByzantineCommand(action)) return this.#byzantineReceived.emit(by, action, done);
+    if (typeof action === 'object' && action.kind === 'control') {
+      links.ensureServerLinks();
+      const { run: runId, action: request } = action;
+      const answered = (answer: RequestOutcome): void => {
+        const result = toResultBytesOrError(answer);
+        done(result instanceof QuorateError ? result : null);
+      };
+      return 'operation' in request
+        ? nodeHandle.request(runId, request.kind, request.operation, answered)
+        : nodeHandle.control(runId, request, answered);
+    }
+    if (typeof action === 'object' && action.kind === 'sync') return nodeHandle.sync(() => done(null));
+    // The result of a step shows which messages and timers are pending at this node.
+    if (typeof action === 'object' && isRunSecret(document.ownRun)) return done(createSecretRunError());
+    if (typeof action === 'object')
+      return nodeHandle.step(document.ownRun?.id ?? '', action, (code) =>
+        done(code === null ? null : new QuorateError(code, stepErrorMessages[code])),
+      );
+    if (action === 'crash') nodeHandle.crash(manualCrashReason);
+    else dataPlane.restartNode();
+    done(null);
+  }
+}
+
+function createQuotaError(): QuorateError {
+  return new QuorateError('busy', 'This tab has exceeded its quota of commands. Try again in a few seconds.');
+}
+
+function isStoreCommand(action: NodeAction): boolean {
+  return typeof action === 'object' && action.kind === 'control' && 'operation' in action.action;
+}
+
+/** Returns the verb phrase that describes an action in a permission error. */
+function describeAction(action: NodeAction): string {
+  if (typeof action === 'string') return action;
+  if (isByzantineCommand(action)) return action.kind === 'reveal' ? 'reveal' : 'set Byzantine behaviour on';
+  return action.kind === 'control' ? 'send requests through' : 'step';
+}

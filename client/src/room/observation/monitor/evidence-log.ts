@@ -1,0 +1,240 @@
+import { bytesToHex } from '@noble/hashes/utils.js';
+import type { Json } from '@quorate/protocols/commands';
+import {
+  type AnyProtocolManifest,
+  evictOldest,
+  type NodeId,
+  type RunId,
+  serverInstanceName,
+} from '@quorate/protocols/core';
+import {
+  type DecodedStatement,
+  parseEvidence,
+  UnsignedEquivocationDetector,
+  type UnverifiedEvidence,
+} from '@quorate/runtime/evidence';
+import type { TraceEvent } from '@quorate/runtime/trace';
+import { deriveNodeId } from '@quorate/runtime/wire';
+import type { EquivocationEvidence, SignedStatement } from '../../../api/evidence.js';
+import type { SignatureVerifier } from '../../../net/index.js';
+
+type EvidenceEvent = Extract<TraceEvent, { type: 'evidence' }>;
+/**
+ * A piece of unverified evidence. `by` is the tab that sent it here, which may not be the node that found it.
+ */
+type PendingEvidence = { readonly event: EvidenceEvent; readonly by: NodeId };
+
+/**
+ * Maximum number of pieces of signed evidence kept against one node in one run. More would prove nothing
+ * further.
+ */
+const maxEntriesPerSender = 8;
+const maxEntries = 128;
+/** Maximum number of proofs of equivocation sent to a newly connected tab. The newest are sent. */
+export const maxEvidencePerMessage = 32;
+/** Maximum number of runs whose proven Byzantine nodes are remembered. The newest are kept. */
+const maxRuns = 64;
+/** Maximum number of unverified pieces of evidence that are queued from one tab. */
+const maxPendingClaims = 32;
+
+export type EvidenceLogDependencies = {
+  /** The room's code, which is part of every signed statement. */
+  readonly room: string;
+  readonly verify: SignatureVerifier;
+  /** Returns a run's protocol and voters, or null if the room document does not list the run yet. */
+  readonly runOf: (
+    run: RunId,
+  ) => { readonly protocol: AnyProtocolManifest; readonly voters: readonly NodeId[] } | null;
+};
+
+/**
+ * Collects the evidence of equivocation that nodes report. This tab verifies signed evidence itself, so
+ * fabricated evidence is rejected. Evidence about unsigned messages cannot be verified, and is only as
+ * trustworthy as the nodes that reported it.
+ */
+export class EvidenceLog {
+  readonly #context: EvidenceLogDependencies;
+  readonly #contradictions = new UnsignedEquivocationDetector();
+  #waiting: readonly PendingEvidence[] = [];
+  #entries: readonly EquivocationEvidence[] = [];
+  #proofs: readonly EvidenceEvent[] = [];
+  /** The proven Byzantine nodes of each run. They are remembered even after their entries are evicted. */
+  readonly #proved = new Map<RunId, ReadonlySet<NodeId>>();
+  #isVerifying = false;
+
+  constructor(context: EvidenceLogDependencies) {
+    this.#context = context;
+  }
+
+  /** The evidence in order of arrival. The array is replaced whenever it changes. */
+  get entries(): readonly EquivocationEvidence[] {
+    return this.#entries;
+  }
+
+  /** The newest signed evidence of equivocation, as trace events that can be sent to a newly linked tab. */
+  get proofs(): readonly TraceEvent[] {
+    return this.#proofs;
+  }
+
+  /**
+   * Returns the nodes whose equivocation in this run has been proven by signatures that this tab verified.
+   */
+  provenByzantineNodes(run: RunId): ReadonlySet<NodeId> {
+    return this.#proved.get(run) ?? noNodes;
+  }
+
+  addEvents(events: readonly TraceEvent[]): void {
+    for (const { claims, ...rest } of this.#contradictions.addEvents(
+      events.filter((event) => this.#isUnsignedClaim(event)),
+    ))
+      this.#add({ kind: 'unsigned', ...rest, claims, atMs: events.at(-1)?.wallMs ?? 0 });
+    this.addClaims(events);
+  }
+
+  /**
+   * Queues evidence events for verification. `by` is the tab that forwarded them, if it is not the node that
+   * found them.
+   */
+  addClaims(events: readonly TraceEvent[], by?: NodeId): void {
+    const claims = events.flatMap((event) =>
+      event.type === 'evidence' ? [{ event, by: by ?? event.node }] : [],
+    );
+    if (claims.length === 0 && this.#waiting.length === 0) return;
+    this.#waiting = newestOfEach([...this.#waiting, ...claims]);
+    if (!this.#isVerifying) this.#verifyNext();
+  }
+
+  /**
+   * Returns true if the event is a server's report of an unsigned message that it received. Such reports
+   * count only in protocols that compare them to detect equivocation.
+   */
+  #isUnsignedClaim({ type, run, instance }: TraceEvent): boolean {
+    if (type !== 'claims' || instance !== serverInstanceName) return false;
+    return this.#context.runOf(run)?.protocol.invariants.claims !== undefined;
+  }
+
+  /**
+   * Verifies the next piece of queued evidence. Only one is verified at a time, because signature checks may
+   * run on the page's thread.
+   */
+  #verifyNext(): void {
+    const next = this.#next();
+    this.#isVerifying = next !== undefined;
+    if (next === undefined) return;
+    const [event, claimed] = next;
+    verifyClaim(claimed, this.#context.verify, (proved) => {
+      this.#onVerified(event, proved);
+      this.#verifyNext();
+    });
+  }
+
+  /** Removes and returns the first piece of queued evidence whose run is listed in the room document. */
+  #next(): readonly [EvidenceEvent, UnverifiedEvidence | null] | undefined {
+    this.#waiting = this.#waiting.filter(({ event }) => !this.#isKnown(event));
+    for (const claim of this.#waiting) {
+      const { event } = claim;
+      const run = this.#context.runOf(event.run);
+      if (run === null) continue;
+      this.#waiting = this.#waiting.filter((other) => other !== claim);
+      return [event, parseEvidence(event, { room: this.#context.room, run: event.run, ...run })];
+    }
+    return undefined;
+  }
+
+  /**
+   * Returns true if the stored signed evidence already makes this evidence of equivocation redundant. Stored
+   * unsigned evidence is ignored, so that it cannot block a real proof.
+   */
+  #isKnown({ run, signer, slot }: EvidenceEvent): boolean {
+    const same = this.#entries.filter(
+      (entry) => entry.kind === 'signed' && entry.run === run && entry.sender === signer,
+    );
+    return same.length >= maxEntriesPerSender || same.some((entry) => entry.slot === slot);
+  }
+
+  #onVerified(event: EvidenceEvent, claimed: UnverifiedEvidence | null): void {
+    if (claimed === null) {
+      // The forwarding tab may have fabricated it in that node's name, so the node is not penalised.
+      console.warn(`${event.node} reported invalid evidence against ${event.signer} (${event.slot})`);
+      return;
+    }
+    const [first, second] = claimed.statements;
+    this.#prove(event.run, claimed.signer);
+    this.#proofs = [...this.#proofs, event].slice(-maxEvidencePerMessage);
+    this.#add({
+      kind: 'signed',
+      run: event.run,
+      slot: claimed.slot,
+      sender: claimed.signer,
+      publicKey: event.publicKey,
+      statements: [toSignedStatement(first), toSignedStatement(second)],
+      foundBy: event.node,
+      atMs: event.wallMs,
+    });
+  }
+
+  #prove(run: RunId, byzantineNode: NodeId): void {
+    this.#proved.set(run, new Set([...this.provenByzantineNodes(run), byzantineNode]));
+    evictOldest(this.#proved, maxRuns);
+  }
+
+  #add(entry: EquivocationEvidence): void {
+    const entries = [...this.#entries, entry];
+    // Evict unsigned entries first. Any node can fabricate them, so they must not displace proofs.
+    const unsigned = entries.findIndex(({ kind }) => kind === 'unsigned');
+    if (entries.length > maxEntries) entries.splice(Math.max(unsigned, 0), 1);
+    this.#entries = entries;
+  }
+}
+
+/**
+ * Trims the queue of unverified evidence to the newest items from each sending tab, so that a Byzantine node
+ * cannot displace evidence against itself by flooding.
+ */
+function newestOfEach(claims: readonly PendingEvidence[]): readonly PendingEvidence[] {
+  const counts = new Map<NodeId, number>();
+  const isKept = ({ by }: PendingEvidence): boolean => {
+    const count = (counts.get(by) ?? 0) + 1;
+    counts.set(by, count);
+    return count <= maxPendingClaims;
+  };
+  return [...claims].reverse().filter(isKept).reverse();
+}
+
+const noNodes: ReadonlySet<NodeId> = new Set();
+
+/**
+ * Verifies that the accused node really signed both conflicting messages. Calls `done` with the evidence if
+ * so, and with null otherwise.
+ */
+function verifyClaim(
+  claimed: UnverifiedEvidence | null,
+  verify: SignatureVerifier,
+  done: (proved: UnverifiedEvidence | null) => void,
+): void {
+  if (claimed === null || deriveNodeId(claimed.publicKey) !== claimed.signer) return done(null);
+  const [first, second] = claimed.statements;
+  verify(claimed.publicKey, first.bytes, first.signature, (isFirst) => {
+    if (!isFirst) return done(null);
+    verify(claimed.publicKey, second.bytes, second.signature, (isSecond) => done(isSecond ? claimed : null));
+  });
+}
+
+function toSignedStatement({ bytes, signature, from, decoded }: DecodedStatement): SignedStatement {
+  const { instance, statement, body } = decoded;
+  return {
+    bytes: bytesToHex(bytes),
+    signature: bytesToHex(signature),
+    decoded: { instance, statement, body: toJson(body) },
+    from,
+  };
+}
+
+/** Converts plain data to JSON, encoding binary values as hex. */
+function toJson(value: unknown): Json {
+  if (value instanceof Uint8Array) return bytesToHex(value);
+  if (Array.isArray(value)) return value.map(toJson);
+  if (typeof value === 'object' && value !== null)
+    return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, toJson(field)]));
+  return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? value : null;
+}

@@ -1,0 +1,483 @@
+import { getOwn, type NodeId, type RunId } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import { parseTraceEvent, type TraceEvent } from '@quorate/runtime/trace';
+import { Throttle } from '@quorate/runtime/util';
+import type { TraceScope } from '../../../api/types.js';
+import { SLOW_ROUND_TRIP_MS } from '../../../net/index.js';
+import type { NodeHandle, NodeListener, TraceChunk } from '../../../node/index.js';
+import { chooseActingTabs } from '../../members/tabs/acting-tab.js';
+import type { Reachability } from '../../members/tabs/reachability.js';
+import { findRoute } from '../../members/tabs/roster.js';
+import { getRoomRole, listSigners } from '../../state/changes/permissions.js';
+import { isRunSecret } from '../../state/document/breakpoints.js';
+import { findActiveRun, getActiveRun } from '../../state/document/document.js';
+import { listDistrusted } from '../../state/document/replaced-keys.js';
+import { findSpare } from '../../state/document/spares.js';
+import type { RoomDocuments } from '../../state/replication/room-documents.js';
+import type { RoomServices } from '../../transport/control-plane/control-plane.js';
+import type { ControlMessage } from '../../transport/control-plane/messages.js';
+import { EvidenceLog, type EvidenceLogDependencies } from '../monitor/evidence-log.js';
+import { TraceEventBuffer } from './trace-event-buffer.js';
+import { selectNodesToSubscribeTo, TraceFetcher } from './trace-fetcher.js';
+import { computeTraceFrameCost } from './trace-quota.js';
+import { TraceReader } from './trace-reader.js';
+import { TraceStore } from './trace-store.js';
+
+/**
+ * Maximum number of decoded trace events to keep, where a large event counts as several. It covers a few
+ * minutes in slow motion, or a few seconds at full speed.
+ */
+const maxEventsWeight = 20_000;
+/**
+ * Capacity of the buffer of node state summaries that is replayed to new listeners. A large summary counts as
+ * several, but at least a hundred always fit.
+ */
+const maxSummariesWeight = 512;
+/**
+ * If a received batch of trace events covers more time than this, it is treated as old history rather than as
+ * live events.
+ */
+const backlogThresholdMs = 2_000;
+/** A node's summary is overdue after this many real ms. During a run, it is repeated every five seconds. */
+const summaryOverdueMs = 6_500;
+/** Number of summaries that a group's member may broadcast without an interval. A lab's set-up waits for them. */
+const groupSummaryBurst = 6;
+/** The delay between trace requests, in real ms, for a page that is not showing those traces. */
+const backgroundPollDelayMs = 1_000;
+/**
+ * In rooms with more tabs than this, a tab waits between its requests for traces and so receives larger
+ * batches.
+ */
+const pollDelayFromTabs = 12;
+const pollDelayMsPerTab = 8;
+/**
+ * A node adds its full state (a keyframe) to its trace after every this many bytes of detailed events. Old
+ * detailed events are soon dropped, so a late reader needs a recent starting point.
+ */
+const keyframeEveryBytes = 16 * 1024;
+/** On a slow link, a backlog has just enough detail to include a keyframe. */
+const slowLinkDetailBytes = 1.25 * keyframeEveryBytes;
+/** How long a page keeps fetching trace events after a script last asked for them, in real ms. */
+const scriptInterestMs = 60_000;
+/** Many tabs that join within this interval share one broadcast. */
+const minSummaryIntervalMs = 400;
+/**
+ * The summaries per second that a whole large room may broadcast, because every tab verifies each of them.
+ * Non-voters have summaries only under protocols in which every tab runs a server.
+ */
+const summaryRates = { urgent: 12.5, routineByNonVoters: 4 } as const;
+/** Pages that show the run get its progress from the traces, so these summaries need not compete with commands. */
+const voterSummaryIntervalMs = { normal: 2_500, overloaded: 5_000 } as const;
+
+type Summary = Extract<ControlMessage, { type: 'summary' }>;
+type WorkerSummary = Parameters<NodeListener['onSummary']>[0];
+
+/** Replaces a node's periodic summary in a secret run. It shows only that the tab is awake. */
+const emptySummary: Summary = { type: 'summary', events: [], faultCounts: {} };
+
+export type TraceExchangeDependencies = RoomServices &
+  Pick<EvidenceLogDependencies, 'room' | 'verify'> & {
+    /** Returns true if the page is not visible. */
+    readonly isHidden: () => boolean;
+  };
+
+/**
+ * Exchanges trace events between tabs. It serves this node's trace to subscribers, fetches the traces that
+ * this page displays, and shares a short summary of each node's state with all tabs.
+ */
+export class TraceExchange {
+  /** The trace events of the nodes that this page shows. */
+  readonly buffer = new TraceEventBuffer(maxEventsWeight);
+  /**
+   * The events that every tab receives without subscribing: each node's latest state, and evidence of
+   * equivocation.
+   */
+  readonly summaries = new TraceEventBuffer(maxSummariesWeight);
+  readonly faultCounts = new FaultedMessageCounter();
+  readonly evidence: EvidenceLog;
+  readonly #context: TraceExchangeDependencies;
+  readonly #traces = new TraceStore(() => this.#context.scheduler.now());
+  readonly #fetcher: TraceFetcher;
+  readonly #reader: TraceReader;
+  /** This node's latest summary, kept so that it can be repeated for tabs that join later. */
+  #summary: Summary | null = null;
+  /** The run that the state in `#summary` belongs to. */
+  #summaryRun: RunId | null = null;
+  #leadership = '';
+  readonly #summaryBroadcast: Throttle;
+  readonly #routineSummary: Throttle;
+  readonly #summaryReceivedAtMs = new Map<NodeId, number>();
+  /** This tab's node, or null if the page only observes. */
+  #nodeHandle: NodeHandle | null = null;
+  #bytesSinceKeyframe = 0;
+  #wasSecret = false;
+  #scope: TraceScope = 'nothing';
+  /** The time at which this page stops fetching the trace events that a script asked for. */
+  #scriptInterestUntilMs = Number.NEGATIVE_INFINITY;
+
+  constructor(context: TraceExchangeDependencies) {
+    const { self, scheduler, document, roster, reachability, controlPlane } = context;
+    this.#context = context;
+    this.#fetcher = new TraceFetcher({
+      self,
+      scheduler,
+      isKnown: (node) =>
+        reachability.isKnown(node) && reachability.isInAudience(node) && !document.isRemoved(node),
+      getDetailLimit: (peer) => (this.#isLinkSlow(peer) ? slowLinkDetailBytes : Number.POSITIVE_INFINITY),
+      isSecret: () => this.#isSecret,
+      send: (to, frame) => controlPlane.sendTrace(to, frame),
+      nextHopTo: (node) => {
+        // A backup tab serves the trace of a closed tab, and this tab's own trace from before a reload.
+        const source = reachability.isPresent(node) && node !== self ? node : this.#backupTabOf(node);
+        return source === null || source === self
+          ? null
+          : (findRoute(source, reachability.peers, (node) => roster.linksOf(node))?.[0] ?? null);
+      },
+      traces: this.#traces,
+      incarnation: () => this.#nodeHandle?.incarnation ?? 0,
+      followed: () => this.#followed(),
+      pollDelayMs: () => {
+        if (this.#effectiveScope === 'nothing' || this.#effectiveScope === 'own')
+          return backgroundPollDelayMs;
+        if (reachability.tabCount <= pollDelayFromTabs) return 0;
+        // A lesson's cluster keeps running, and tracing for the whole class, until the teacher's tab has seen enough.
+        const isStudent = getRoomRole(document.version, self) === 'student';
+        return pollDelayMsPerTab * (isStudent ? reachability.tabCount : pollDelayFromTabs);
+      },
+      onChunks: (chunks) => {
+        this.#reader.readLate(chunks);
+        const times = chunks.map(({ chunk }) => chunk.wallMs);
+        this.#reader.readNew(Math.max(...times) - Math.min(...times) > backlogThresholdMs);
+      },
+      onInvalid: (peer, reason) => this.#refuse(peer, reason),
+      // A correct node's trace also grows with the load that others put on it.
+      onFlood: (member) => context.quotas.exceeded.emit({ member, quota: 'trace', isCertain: false }),
+    });
+    this.#reader = new TraceReader({
+      traces: this.#traces,
+      scheduler,
+      shown: () => this.#followed(() => false),
+      onEvents: (node, events) => this.#refuseTrace(node, this.buffer.receive(node, events)),
+      onInvalid: (node, reason) => this.#refuseTrace(node, reason),
+    });
+    this.evidence = new EvidenceLog({
+      ...context,
+      runOf: (id) => {
+        const run = findActiveRun(document.version?.document ?? null, id);
+        const protocol = findManifest(run?.protocol ?? '');
+        return run === null || protocol === null ? null : { protocol, voters: run.voters };
+      },
+    });
+    for (const source of [this.buffer, this.summaries])
+      source.on((events) => this.evidence.addEvents(events));
+    this.#summaryBroadcast = new Throttle(
+      () => this.#summary !== null && controlPlane.broadcast(this.#isSecret ? emptySummary : this.#summary),
+      () => getSummaryIntervals(context).urgentMs,
+      scheduler,
+      () => (document.group === null ? 1 : groupSummaryBurst),
+    );
+    this.#routineSummary = new Throttle(
+      () => this.#summaryBroadcast.request(),
+      () => getSummaryIntervals(context).routineMs,
+      scheduler,
+    );
+  }
+
+  /** Sets the node whose trace this tab serves. */
+  attachNode(nodeHandle: NodeHandle): void {
+    this.#nodeHandle = nodeHandle;
+  }
+
+  /** Returns the estimated current time on the clock of each node whose trace this tab stores. */
+  readNodeClocks(): ReadonlyMap<NodeId, number> {
+    return this.#traces.readClocks();
+  }
+
+  #refuse(peer: NodeId, message: string): void {
+    this.#context.controlPlane.refuse(peer, { plane: 'control', code: 'malformed', message });
+  }
+
+  /** Blames a node for an error in its trace, unless a forwarder may have caused it. The events count as missing. */
+  #refuseTrace(node: NodeId, error: string | null): void {
+    if (error !== null && !this.#fetcher.forwarded.has(node)) this.#refuse(node, error);
+  }
+
+  /** A first request arrives before its link has been measured, so that link is judged by the median of the others. */
+  #isLinkSlow(peer: NodeId): boolean {
+    const { mesh, reachability } = this.#context;
+    const roundTripMs = mesh.links().get(peer)?.roundTripMs ?? null;
+    return roundTripMs === null ? reachability.slowdown > 1 : roundTripMs > SLOW_ROUND_TRIP_MS;
+  }
+
+  get #isSecret(): boolean {
+    return isRunSecret(this.#context.document.ownRun);
+  }
+
+  /** Sets which traces this page shows. They are decoded while the page is visible. */
+  setScope(shown: TraceScope): void {
+    if (this.#scope === shown) return;
+    this.#scope = shown;
+    this.#followNow();
+  }
+
+  /** Fetches the run's trace events for a limited time, on behalf of a script. */
+  followForScript(): void {
+    if (!this.#context.isHidden() && this.#scope === 'run') return;
+    const now = this.#context.scheduler.now();
+    const wasAsked = this.#scriptInterestUntilMs > now;
+    this.#scriptInterestUntilMs = now + scriptInterestMs;
+    if (!wasAsked) this.#followNow();
+  }
+
+  #followNow(): void {
+    this.#fetcher.followNow();
+    this.follow();
+  }
+
+  /**
+   * Requests the trace events that this page is missing. Call it periodically, and whenever the displayed
+   * nodes or the peer connections change.
+   */
+  follow(): void {
+    const removed = listDistrusted(this.#context.document.version?.document);
+    for (const node of removed) this.faultCounts.forget(node);
+    this.#fetcher.followRemovals(removed, (node) => {
+      this.#reader.rewind(node);
+      this.#traces.forget(node);
+    });
+    if (this.#wasSecret && !this.#isSecret) {
+      this.#fetcher.notifyOwnChunk();
+      this.repeatSummary();
+    }
+    this.#wasSecret = this.#isSecret;
+    this.#fetcher.follow();
+    this.#reader.readNew();
+    this.#updateTraceLive();
+  }
+
+  /**
+   * Stores a chunk of trace events from this tab's own node and sends it to the tabs that subscribe to them.
+   */
+  addOwnChunk(chunk: TraceChunk): void {
+    this.#traces.add(this.#context.self, chunk);
+    this.#fetcher.notifyOwnChunk();
+    this.#reader.readNew();
+    this.#bytesSinceKeyframe += chunk.detail?.length ?? 0;
+    if (this.#bytesSinceKeyframe < keyframeEveryBytes) return;
+    this.#bytesSinceKeyframe = 0;
+    this.#nodeHandle?.requestKeyframe();
+  }
+
+  /** Broadcasts this node's latest summary to the room. */
+  publishSummary({ events, faultCounts }: WorkerSummary): void {
+    const { self, controlPlane } = this.#context;
+    this.summaries.receive(self, events);
+    this.faultCounts.setCounts(self, faultCounts);
+    const summary: Summary = { type: 'summary', events: [...events], faultCounts: { ...faultCounts } };
+    // Evidence of equivocation is broadcast without delay.
+    if (events.some(({ type }) => type === 'evidence')) {
+      if (!this.#isSecret) controlPlane.broadcast({ type: 'evidence', events: summary.events });
+      return;
+    }
+    this.#summary = summary;
+    this.#summaryRun = events[0]?.run ?? null;
+    const leadership = events.map(identifyLeadership).join();
+    const throttle = leadership === this.#leadership ? this.#routineSummary : this.#summaryBroadcast;
+    this.#leadership = leadership;
+    // Even an empty summary would show when this node's state changes.
+    if (!this.#isSecret) throttle.request();
+  }
+
+  receiveSummary(from: NodeId, { events, faultCounts }: Summary): void {
+    this.#summaryReceivedAtMs.set(from, this.#context.scheduler.now());
+    this.faultCounts.setCounts(from, faultCounts);
+    this.receiveEvents(from, events);
+  }
+
+  /** Handles the events that a node has broadcast about itself. */
+  receiveEvents(from: NodeId, events: readonly unknown[]): void {
+    const error = this.summaries.receive(from, events);
+    if (error !== null) this.#refuse(from, error);
+  }
+
+  /** Returns true if a node has sent summaries before, but has missed its periodic one. */
+  isSummaryOverdue(node: NodeId): boolean {
+    const { scheduler, reachability } = this.#context;
+    const now = scheduler.now();
+    const overdueMs = summaryOverdueMs * (reachability.isLargeRoom ? reachability.slowdown : 1);
+    return now - (this.#summaryReceivedAtMs.get(node) ?? now) > overdueMs;
+  }
+
+  /** Broadcasts this node's summary again, for tabs that may have missed it, unless it is obsolete. */
+  repeatSummary(): void {
+    const run = getActiveRun(this.#context.document.version?.document ?? null);
+    const hasCounts = run?.faults.some(({ id }) => (this.#summary?.faultCounts[id] ?? 0) > 0);
+    if (run?.id === this.#summaryRun || hasCounts) this.#routineSummary.request();
+  }
+
+  /** Sends this node's summary and all known proofs of equivocation to a new neighbour. */
+  greet(peer: NodeId): void {
+    const { controlPlane } = this.#context;
+    this.repeatSummary();
+    const events = [...this.evidence.proofs];
+    if (events.length > 0 && !this.#isSecret) controlPlane.send(peer, { type: 'proofs', events });
+  }
+
+  /**
+   * Handles signed evidence of equivocation from a neighbour. Because it is signed, the neighbour may forward
+   * evidence that other nodes found.
+   */
+  receiveProofs(from: NodeId, values: readonly unknown[]): void {
+    const read = values.map(parseTraceEvent);
+    this.evidence.addClaims(
+      read.flatMap((each) => (each.kind === 'event' ? [each.event] : [])),
+      from,
+    );
+  }
+
+  /** Handles a trace request or response from a neighbour. */
+  receive(from: NodeId, frame: Uint8Array): void {
+    const { quotas } = this.#context;
+    if (!quotas.admit('traceFrames', from, 0)) return this.#fetcher.noteDiscardedFrame(from);
+    quotas.admit(
+      'traceFrames',
+      from,
+      computeTraceFrameCost(frame.length, this.#fetcher.receive(from, frame)),
+    );
+    this.#updateTraceLive();
+  }
+
+  /** Requests traces again from a peer that ignored this tab until now. */
+  repeatRequest(peer: NodeId): void {
+    this.#fetcher.repeatRequest(peer);
+  }
+
+  linkLost(peer: NodeId): void {
+    this.#fetcher.linkLost(peer);
+  }
+
+  /** Discards the trace data of a tab that is no longer listed in the room. */
+  forget(node: NodeId): void {
+    this.#summaryReceivedAtMs.delete(node);
+    this.#traces.forget(node);
+    this.#fetcher.forwarded.delete(node);
+    this.#reader.forget(node);
+    this.faultCounts.forget(node);
+  }
+
+  /**
+   * Reports to this tab's node whether any tab is displaying its trace. If so, the node flushes its trace
+   * more often.
+   */
+  #updateTraceLive(): void {
+    const pollDelayMs = this.#fetcher.pollDelayMsFor(this.#context.self) ?? backgroundPollDelayMs;
+    this.#nodeHandle?.settings.setTraceLive(
+      this.#effectiveScope !== 'nothing' || pollDelayMs < backgroundPollDelayMs,
+    );
+  }
+
+  get #effectiveScope(): TraceScope {
+    const { scheduler, isHidden } = this.#context;
+    if (scheduler.now() < this.#scriptInterestUntilMs) return 'run';
+    return isHidden() ? 'nothing' : this.#scope;
+  }
+
+  #followed(
+    isBackedUpHere = (node: NodeId) =>
+      this.#context.document.groupOf(this.#context.self) !== null ||
+      this.#backupTabOf(node) === this.#context.self,
+  ): ReadonlySet<NodeId> {
+    const { self, document, reachability } = this.#context;
+    return selectNodesToSubscribeTo({
+      document: document.version?.document ?? null,
+      self,
+      shown: this.#effectiveScope,
+      isBackedUpHere: findSpare(document.version?.document, self) ? () => false : isBackedUpHere,
+      tabs: this.#listTabs(),
+      isPresent: (node) => reachability.isPresent(node),
+    });
+  }
+
+  /**
+   * Returns the tab that serves a node's trace after that node closes or reloads: the host, otherwise a
+   * co-host, otherwise the tab that joined first. Every member of a group stores the others' traces, so there it
+   * is the member that has been linked the longest.
+   */
+  #backupTabOf(node: NodeId): NodeId | null {
+    const { document, reachability } = this.#context;
+    const { version, workingGroups, group } = document;
+    const candidates =
+      workingGroups === null
+        ? [...listSigners(version), ...this.#listTabs()]
+        : [...reachability.peers].filter((peer) => document.groupOf(peer) === group?.key.number);
+    const isAble = (tab: NodeId): boolean =>
+      tab !== node && reachability.isPresent(tab) && !findSpare(version?.document, tab);
+    return chooseActingTabs(candidates, { isAble })[0] ?? null;
+  }
+
+  #listTabs(): readonly NodeId[] {
+    const { document, roster } = this.#context;
+    return document.version?.document.group?.members ?? roster.list().map(({ id }) => id);
+  }
+}
+
+/** Returns a value that changes with a node's run, role, epoch, leader or voters. */
+function identifyLeadership(event: TraceEvent): string {
+  if (event.type !== 'state') return '';
+  const { role, epoch, leader, voters } = event.observation;
+  return [event.run, role, epoch, leader, voters].join();
+}
+
+/** The number of messages that each fault has affected at one node, by fault id. */
+type FaultedMessageCountsByFault = { readonly [fault: string]: number };
+
+/** Aggregates the nodes' reports of how many messages each fault has affected. */
+export class FaultedMessageCounter {
+  readonly #countsByNode = new Map<NodeId, FaultedMessageCountsByFault>();
+
+  setCounts(node: NodeId, counts: FaultedMessageCountsByFault): void {
+    this.#countsByNode.set(node, counts);
+  }
+
+  /** Returns the number of messages that a fault has affected across all nodes. */
+  total(fault: string): number {
+    let sum = 0;
+    for (const counts of this.#countsByNode.values()) sum += getOwn(counts, fault) ?? 0;
+    return sum;
+  }
+
+  /** Discards the counts of a tab that the room has forgotten. */
+  forget(node: NodeId): void {
+    this.#countsByNode.delete(node);
+  }
+}
+
+type SummaryContext = {
+  readonly self: NodeId;
+  readonly document: Pick<RoomDocuments, 'ownRun'>;
+  readonly reachability: Pick<Reachability, 'isLargeRoom' | 'tabCount' | 'slowdown'>;
+};
+
+/**
+ * Returns the minimum intervals, in real ms, between this node's summaries. A summary is urgent if it reports a
+ * change of leadership, and routine if it reports progress or is a repeat.
+ */
+function getSummaryIntervals({ self, document, reachability }: SummaryContext): {
+  urgentMs: number;
+  routineMs: number;
+} {
+  if (!reachability.isLargeRoom) return { urgentMs: minSummaryIntervalMs, routineMs: 0 };
+  const servers = document.ownRun?.servers ?? [];
+  const share = (rate: number, senders: number): number =>
+    Math.max(minSummaryIntervalMs, (1_000 * senders) / rate);
+  if (servers.includes(self))
+    return {
+      urgentMs: share(summaryRates.urgent, servers.length),
+      routineMs:
+        reachability.slowdown > 1 ? voterSummaryIntervalMs.overloaded : voterSummaryIntervalMs.normal,
+    };
+  return {
+    urgentMs: share(summaryRates.urgent, reachability.tabCount),
+    routineMs: share(summaryRates.routineByNonVoters, reachability.tabCount),
+  };
+}

@@ -1,0 +1,319 @@
+import { type NodeId, nextCounterValue, parsePublicOptions, type RunId } from '@quorate/protocols/core';
+import { computeEncodedLength } from '@quorate/protocols/encoding';
+import { countHostAppointees, isHostOrCoHost } from '@quorate/runtime/wire';
+import * as v from 'valibot';
+import { mapError, QuorateError } from '../../../api/error.js';
+import { findGroupOf } from '../../../api/seating.js';
+import { checkFaultCount, listFaultNodes, requireProtocol, validateVoters } from '../../../api/validation.js';
+import {
+  addBreakpoints,
+  findPendingBreakpoint,
+  recordBreakpointHit,
+  resumeRun,
+} from '../document/breakpoints.js';
+import {
+  countChangesBySigner,
+  findActiveRun,
+  maxDocumentSigners,
+  maxHiddenWords,
+  maxRenamedTabs,
+  type RoomDocument,
+  type RunEntry,
+  ServerIdListSchema,
+  setSpeed,
+  stopRuns,
+  updateRun,
+  upsertRun,
+} from '../document/document.js';
+import { isPollAcceptingAnswers } from '../document/poll.js';
+import { getCurrentKey } from '../document/replaced-keys.js';
+import { signNextDocumentVersion } from '../document/sign-document.js';
+import { hasPrivilegedSpare, maxCoHosts, type RoomDocumentVersion } from '../document/signed.js';
+import { assertNoGroupWork, assertNothingRunning, requireGroup } from './activity-checks.js';
+import { admissionReducers, unlistIdleSpares } from './admission-changes.js';
+import type { ChangeContext, ChangeOf, DocumentChange, DocumentChangeKind, Reducers } from './changes.js';
+import { groupReducers } from './group-changes.js';
+import { getPollIfRunActive, pollReducers } from './poll-changes.js';
+import { answerClaim, claimSeat, pruneSeats } from './seat-changes.js';
+
+/** Maximum size of a new run of a built-in protocol. Its entry stays in the document after it has stopped. */
+const maxNewRunBytes = 4 * 1024;
+/** Maximum size to which a run can grow, without its options. The whole document must fit in one room broadcast. */
+const maxRunBytes = 24 * 1024;
+
+type Runs = RoomDocument['runs'];
+export type AppliedChange = { readonly document: RoomDocument; readonly coHosts: readonly NodeId[] };
+
+/**
+ * Returns the unsigned document and co-host list that result from `signer` making this change. Throws a
+ * `QuorateError` if the change no longer applies.
+ */
+export function applyDocumentChange(
+  version: RoomDocumentVersion,
+  change: DocumentChange,
+  signer: NodeId,
+  nowMs: number,
+  requester = signer,
+): AppliedChange {
+  const { document } = version;
+  if (document.ended) throw new QuorateError('ended', 'The room has been ended by its host.');
+  const fields = reduce(change.kind, change, { version, signer, requester });
+  if (change.kind !== 'restoreActivity') assertNoRevivedRun(document, fields.runs ?? []);
+  const { runs, poll } = { ...document, ...fields };
+  const coHosts = changeCoHosts(version, change, signer);
+  if (hasPrivilegedSpare({ ...document, ...fields }, coHosts))
+    throw new QuorateError('not-allowed', 'A spare node has neither a seat nor a role.');
+  return {
+    coHosts,
+    document: {
+      ...document,
+      ...fields,
+      ...pruneSeats(unlistIdleSpares({ ...document, ...fields }, coHosts)),
+      poll: getPollIfRunActive({ runs, poll }),
+      version: nextCounterValue(document.version),
+      changedAtMs: Math.max(nowMs, document.changedAtMs),
+      changes: countChange(version, signer),
+    },
+  };
+}
+
+/** The code that creates a document's next version. It is not in the first download. */
+export const authoring = { apply: applyDocumentChange, signRoomDocument: signNextDocumentVersion };
+export type Authoring = typeof authoring;
+
+/**
+ * Throws if a change would restart a run that has been stopped. Its nodes may have deleted their state, and
+ * never rejoin it then.
+ */
+function assertNoRevivedRun({ runs }: RoomDocument, after: Runs): void {
+  const isOver = (id: RunId): boolean => runs.some((run) => run.id === id && !run.running);
+  if (after.some((run) => run.running && isOver(run.id)))
+    throw new QuorateError('not-running', 'That run has ended. Start a new one: quorate.start().');
+}
+
+const reducers: Reducers = {
+  start: (document, change, { requester }) => ({ runs: startRun(document, change, requester) }),
+  stop: (document, { run }) => changeRun(document, run, () => ({ running: false })),
+  addServers: (document, change) => limitGrowth(document, addServers(document, change)),
+  retireServers: (document, { run, nodes }) =>
+    changeRun(document, run, ({ servers, retired }) => ({
+      retired: servers.filter((node) => nodes.includes(node) || retired.includes(node)),
+    })),
+  exclude: (document, { run, node, isExcluded }) =>
+    changeRun(document, run, ({ excluded }) => ({
+      excluded: requireGroup(document).members.filter((id) =>
+        id === node ? isExcluded : excluded.includes(id),
+      ),
+    })),
+  pause: (document, change, { requester }) => ({ runs: pauseOrResume(document, change, requester) }),
+  breakpoints: (document, change) => limitGrowth(document, changeBreakpoints(document, change)),
+  breakpointHit: (document, change) => ({ runs: hitBreakpoint(document, change) }),
+  speed(document, { speed }, { version, requester: by }) {
+    const original = document.speedOverride?.original ?? document.speed;
+    return setSpeed(document, speed, isHostOrCoHost(version.policy, by) ? null : { by, original });
+  },
+  faults: (document, change) => limitGrowth(document, changeFaults(document, change)),
+  reveal: (document, change) => changeRun(document, change.run, (run) => revealStrategies(run, change)),
+  endByzantine: (document, { run, node, strategies }) =>
+    changeRun(document, run, ({ revealed }) => ({
+      revealed: revealed.map((entry) =>
+        entry.node === node && strategies.includes(entry.strategy) ? { ...entry, ended: true } : entry,
+      ),
+    })),
+  setVerdict: (document, { run, isAgreementViolated }) =>
+    changeRun(document, run, () => ({ isAgreementViolated })),
+  setLesson(document, { lesson }, { signer }) {
+    if (lesson !== null) assertNoGroupWork(document);
+    return { lesson: lesson && { ...lesson, by: signer } };
+  },
+  // A delayed choice must not take the class back after another teacher has moved on.
+  setLessonView: ({ lesson }, { view, reached }) =>
+    lesson?.status === 'waiting' && lesson.scenes.length === reached ? { lesson: { ...lesson, view } } : {},
+  signalingEnabled: (_, { wanted }) => ({ signalingEnabled: wanted }),
+  setStudentPermissions: (_, { permissions }) => ({ studentPermissions: permissions }),
+  recordParticipation({ groupWork, poll, participation }, { wanted }) {
+    const exempt = (groupWork?.assignment ?? poll)?.serial ?? null;
+    return { participation: wanted ? (participation ?? { exempt }) : null };
+  },
+  setPresets: (_, { presets }) => ({ presets }),
+  hideWord: (document, { word }) => ({ hiddenWords: hideWord(document, word) }),
+  showWord: ({ hiddenWords }, { word }) => ({ hiddenWords: hiddenWords.filter((each) => each !== word) }),
+  rename: (document, { node, name }) => ({ names: renameTab(document, node, name) }),
+  end: ({ runs }) => ({ ended: true, groupWork: null, runs: stopRuns(runs) }),
+  appoint: () => ({}),
+  reaffirm: () => ({}),
+  claimSeat,
+  answerClaim,
+  ...pollReducers,
+  ...groupReducers,
+  ...admissionReducers,
+};
+
+function reduce<Kind extends DocumentChangeKind>(
+  kind: Kind,
+  change: ChangeOf<Kind>,
+  context: ChangeContext,
+): Partial<RoomDocument> {
+  return reducers[kind](context.version.document, change, context);
+}
+
+function changeRun(
+  document: RoomDocument,
+  id: RunId,
+  getFields: (run: RunEntry) => Partial<RunEntry>,
+): Partial<RoomDocument> {
+  return { runs: updateRun(document.runs, id, getFields(requireRun(document, id))) };
+}
+
+function startRun(document: RoomDocument, change: ChangeOf<'start'>, startedBy: NodeId): Runs {
+  const run = { ...change.run, startedBy };
+  const runs = change.replaces === true ? stopRuns(document.runs) : document.runs;
+  assertNothingRunning({ ...document, runs });
+  const parsed = run.protocol === 'custom' ? run : parseNewRun(run);
+  const previous = document.runs.at(-1);
+  return upsertRun(runs, run.turnover && previous ? inheritFaults(parsed, previous) : parsed);
+}
+
+/** Continues the group's experiment in a run that has started only because the table changed. */
+function inheritFaults(run: RunEntry, { faults, revealed }: RunEntry): RunEntry {
+  const remains = (node: NodeId): boolean => run.voters.includes(node);
+  return {
+    ...run,
+    faults: faults.filter(({ fault }) => listFaultNodes(fault).every(remains)),
+    revealed: revealed.filter(({ node, ended }) => !ended && remains(node)),
+  };
+}
+
+/** Repeats the checks of `quorate.start`, which a modified tab can skip. Returns the run with parsed options. */
+function parseNewRun(run: RunEntry): RunEntry {
+  if (computeEncodedLength(run) > maxNewRunBytes)
+    throw new QuorateError('too-large', 'The options of the run are too large.');
+  const protocol = requireProtocol(run.protocol);
+  validateVoters(run.voters, { known: run.servers, present: [] }, protocol.voters.min, protocol.voters.max);
+  return { ...run, options: mapError('bad-options', Error, () => parsePublicOptions(protocol, run.options)) };
+}
+
+/** Returns the changed runs. Throws a `too-large` error if the active run has grown beyond `maxRunBytes`. */
+function limitGrowth({ runs: before }: RoomDocument, after: Runs): Partial<RoomDocument> {
+  const measure = (runs: Runs): number =>
+    computeEncodedLength({ ...runs.findLast(({ running }) => running), options: null });
+  if (measure(after) <= Math.max(maxRunBytes, measure(before))) return { runs: after };
+  throw new QuorateError('too-large', 'The run is too large. Clear its faults and breakpoints.');
+}
+
+function requireRun(document: RoomDocument, id: RunId): RunEntry {
+  const run = findActiveRun(document, id);
+  if (run !== null) return run;
+  throw new QuorateError('not-running', 'That run has been stopped.');
+}
+
+function addServers(document: RoomDocument, { run: id, servers }: ChangeOf<'addServers'>): Runs {
+  const run = requireRun(document, id);
+  const all = v.safeParse(ServerIdListSchema, [...new Set([...run.servers, ...servers])]);
+  if (!all.success)
+    throw new QuorateError('bad-voters', 'This run has had too many servers: start a new one.');
+  const retired = run.retired.filter((node) => !servers.includes(node));
+  return updateRun(document.runs, id, { servers: all.output, retired });
+}
+
+function pauseOrResume(
+  document: RoomDocument,
+  { run: id, paused, until, committed = 0 }: ChangeOf<'pause'>,
+  pausedBy: NodeId,
+): Runs {
+  const { poll } = document;
+  if (!paused && poll?.run === id && isPollAcceptingAnswers(poll))
+    throw new QuorateError('poll-open', 'A poll is open. Close it first.');
+  const run = requireRun(document, id);
+  if (paused) return updateRun(document.runs, id, { paused, pausedBy, stoppedAt: null });
+  if (until === null) return upsertRun(document.runs, resumeRun(run));
+  const breakpoint = {
+    action: 'pause',
+    on: { event: until, afterIndex: committed },
+    untilResume: true,
+  } as const;
+  const entry = { id: `until-${document.version}`, breakpoint, hitBy: null };
+  return upsertRun(document.runs, addBreakpoints(resumeRun(run), [entry]));
+}
+
+function changeBreakpoints(document: RoomDocument, { run: id, remove, add }: ChangeOf<'breakpoints'>): Runs {
+  const run = requireRun(document, id);
+  const breakpoints = remove === 'all' ? [] : run.breakpoints.filter((entry) => !remove.includes(entry.id));
+  return upsertRun(document.runs, addBreakpoints({ ...run, breakpoints }, add));
+}
+
+function hitBreakpoint(document: RoomDocument, change: ChangeOf<'breakpointHit'>): Runs {
+  const run = requireRun(document, change.run);
+  const entry = findPendingBreakpoint(run, change.breakpoint, change.node);
+  if (entry === null) throw new QuorateError('not-pending', 'That breakpoint has been hit or removed.');
+  return upsertRun(document.runs, recordBreakpointHit(run, entry, change.node));
+}
+
+function changeFaults(document: RoomDocument, { run: id, end, add }: ChangeOf<'faults'>): Runs {
+  const before = requireRun(document, id).faults;
+  const stored = end === 'all' ? [] : before.filter((entry) => !end.includes(entry.id));
+  const faults = [...stored.filter((entry) => !add.some((each) => each.id === entry.id)), ...add];
+  checkFaultCount(faults.length);
+  return updateRun(document.runs, id, { faults });
+}
+
+function revealStrategies(run: RunEntry, { node, strategies }: ChangeOf<'reveal'>): Partial<RunEntry> {
+  if (!run.servers.includes(node))
+    throw new QuorateError('unknown-node', `${node} has no server in that run, so it cannot be Byzantine.`);
+  const others = run.revealed.filter((entry) => entry.node !== node);
+  return { revealed: [...others, ...strategies.map((strategy) => ({ node, strategy, ended: false }))] };
+}
+
+function hideWord({ hiddenWords }: RoomDocument, word: string): RoomDocument['hiddenWords'] {
+  if (hiddenWords.includes(word)) return hiddenWords;
+  if (hiddenWords.length >= maxHiddenWords)
+    throw new QuorateError(
+      'too-large',
+      `At most ${maxHiddenWords} words can be hidden. Show one of them again first.`,
+    );
+  return [...hiddenWords, word];
+}
+
+function renameTab({ names }: RoomDocument, node: NodeId, name: string): RoomDocument['names'] {
+  const others = names.filter((entry) => entry.node !== node);
+  if (others.length >= maxRenamedTabs)
+    throw new QuorateError('too-large', `At most ${maxRenamedTabs} tabs of a room can be renamed.`);
+  return [...others, { node, name }];
+}
+
+function changeCoHosts(
+  { coHostList, document }: RoomDocumentVersion,
+  change: DocumentChange,
+  signer: NodeId,
+): readonly NodeId[] {
+  if (change.kind !== 'appoint' && change.kind !== 'dismiss') return coHostList.coHosts;
+  const { host, removed, groupWork } = document;
+  // The host must not endorse a key that a co-host has appointed and that nobody sees at the table.
+  const coHosts = coHostList.coHosts.filter(
+    (id, i) =>
+      signer !== host ||
+      i < countHostAppointees(coHostList) ||
+      findGroupOf(groupWork?.groups ?? [], getCurrentKey(document, id)),
+  );
+  if (change.kind === 'dismiss') return coHosts.filter((id) => id !== change.node);
+  if (change.node === host || coHosts.includes(change.node)) return coHosts;
+  if (removed.includes(change.node))
+    throw new QuorateError('not-allowed', 'That tab has been removed from the room.');
+  if (coHosts.length >= maxCoHosts)
+    throw new QuorateError('too-large', `A room has at most ${maxCoHosts} co-hosts.`);
+  return [...coHosts, change.node];
+}
+
+/**
+ * Returns the document's per-signer change counters with `signer`'s incremented. If there are too many
+ * counters, those of former co-hosts are dropped.
+ */
+function countChange({ document, coHostList }: RoomDocumentVersion, signer: NodeId): RoomDocument['changes'] {
+  const count = nextCounterValue(countChangesBySigner(document, signer));
+  const changes = [...document.changes.filter(({ by }) => by !== signer), { by: signer, count }];
+  while (changes.length > maxDocumentSigners) {
+    const former = changes.findIndex(({ by }) => by !== document.host && !coHostList.coHosts.includes(by));
+    changes.splice(former, 1);
+  }
+  return changes;
+}

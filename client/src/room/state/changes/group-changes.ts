@@ -1,0 +1,163 @@
+import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
+import { isHostOrCoHost } from '@quorate/runtime/wire';
+import { QuorateError } from '../../../api/error.js';
+import { initialProgress } from '../../../api/labs.js';
+import { findGroupOf, maxGroupMembers, moveToGroup } from '../../../api/seating.js';
+import type {
+  GroupAnswer,
+  GroupAssignment,
+  GroupLessonProgress,
+  GroupWork,
+  LabProgress,
+} from '../../../api/types.js';
+import { type GroupState, type RoomDocument, stopRuns } from '../document/document.js';
+import { startGenerations } from '../document/group-generation.js';
+import { listMissingAnswers, maxFormerSeats, maxGroupAnswers } from '../document/group-work.js';
+import { listLostRounds } from '../document/lab.js';
+import { getPollQuestion, isPollAcceptingAnswers } from '../document/poll.js';
+import { requireGroup, requireGroupWork } from './activity-checks.js';
+import type { ChangeContext, ChangeOf, Reducers } from './changes.js';
+
+/** The changes to the room's groups and to one group's progress. */
+export const groupReducers = {
+  setSeating: (_, { seating }) => ({ groupWork: seating && { ...seating, assignment: null } }),
+  seat: (document, { seats }) => ({ groupWork: seats.reduce(seat, requireGroupWork(document)) }),
+  join: (document, change) => ({ groupWork: join(requireGroupWork(document), change) }),
+  assign,
+  pauseGroups: (document, { paused }) => updateAssignment(document, { paused }),
+  moveGroups(document, { round }) {
+    const serial = nextCounterValue(document.groupWork?.assignment?.move?.serial ?? 0);
+    return updateAssignment(document, { move: { serial, round } });
+  },
+  setLab: (document, { lab }) => ({ group: setLab(requireGroup(document), lab) }),
+  restoreResults: (document, change) => ({ group: restoreResults(document, change) }),
+  restoreActivity,
+  setGroupLesson: (document, { lesson }) => ({ group: setLesson(document, lesson) }),
+  callTeacher: (document, { isCalling }) => ({ group: { ...requireGroup(document), isCalling } }),
+  answer: (document, change) => ({ group: recordAnswer(document, change) }),
+} satisfies Partial<Reducers>;
+
+type Seat = { readonly node: NodeId; readonly group: number | null };
+
+export function seat(work: GroupWork, { node, group }: Seat): GroupWork {
+  const groups = moveToGroup(work.groups, node, group);
+  if (groups.some(({ members }) => members.length > maxGroupMembers))
+    throw new QuorateError('group-full', `Group ${group} is full. Choose another.`);
+  const { assignment } = work;
+  const number = findGroupOf(work.groups, node)?.number;
+  if (assignment === null || number === undefined || group === null) return { ...work, groups };
+  const formerSeats = [...(assignment.formerSeats ?? []), { node, number }].slice(-maxFormerSeats);
+  return { ...work, groups, assignment: { ...assignment, formerSeats } };
+}
+
+function join(work: GroupWork, chosen: Seat): GroupWork {
+  // A member controls its group, so one who could switch could also disturb every other group.
+  const isWorking = work.assignment !== null && findGroupOf(work.groups, chosen.node) !== undefined;
+  if (work.seating === 'dealt' || isWorking)
+    throw new QuorateError('not-host', 'Ask the host to move you to another group.');
+  return seat(work, chosen);
+}
+
+function assign(
+  document: RoomDocument,
+  { start }: ChangeOf<'assign'>,
+  { version, requester }: ChangeContext,
+): Partial<RoomDocument> {
+  const work = requireGroupWork(document);
+  if (start === null) return { groupWork: { ...work, assignment: null } };
+  const { serial, activity } = start;
+  // A study group's member who is not a co-host may choose the activity, but not who sits where.
+  const { groups } = isHostOrCoHost(version.policy, requester) ? start : work;
+  return {
+    groupWork: { ...work, groups, assignment: { serial, activity, paused: false, move: null } },
+    runs: stopRuns(document.runs),
+    poll: null,
+    lesson: null,
+  };
+}
+
+function updateAssignment(document: RoomDocument, fields: Partial<GroupAssignment>): Partial<RoomDocument> {
+  const work = requireGroupWork(document);
+  if (work.assignment === null) throw new QuorateError('not-running', 'The groups have not started.');
+  return { groupWork: { ...work, assignment: { ...work.assignment, ...fields } } };
+}
+
+function setLab(group: GroupState, lab: LabProgress): GroupState {
+  if (lab.revision === (group.lab?.revision ?? 0) + 1) return { ...group, lab };
+  throw new QuorateError('conflict', 'Another member has just changed the progress of the lab.');
+}
+
+function restoreResults(document: RoomDocument, { lab, answers }: ChangeOf<'restoreResults'>): GroupState {
+  let group = requireGroup(document);
+  for (const answer of listMissingAnswers(answers, group))
+    if (!isQuestionClosed(document, answer.question)) group = recordAnswer({ ...document, group }, answer);
+  return lab === null ? group : mergeLab(group, lab);
+}
+
+function mergeLab(group: GroupState, replaced: Pick<LabProgress, 'verdicts' | 'solved'>): GroupState {
+  const lost = listLostRounds(replaced, group.lab);
+  if (lost.length === 0) return group;
+  const lab = group.lab ?? initialProgress;
+  const length = Math.max(lab.verdicts.length, ...lost);
+  const verdicts = Array.from(
+    { length },
+    (_, i) => (lost.includes(i + 1) ? replaced : lab).verdicts[i] ?? null,
+  );
+  const solved = [...new Set([...(lab.solved ?? []), ...lost])];
+  return { ...group, lab: { ...lab, revision: lab.revision + 1, verdicts, solved } };
+}
+
+function setLesson(document: RoomDocument, lesson: GroupLessonProgress): GroupState {
+  const group = requireGroup(document);
+  if (group.lesson === null) throw new QuorateError('not-running', 'The group is not taking a lesson.');
+  if (document.groupWork?.assignment?.paused)
+    throw new QuorateError('not-allowed', 'The host has paused the groups.');
+  if (lesson.revision !== group.lesson.revision + 1) return group;
+  const furthestStep = Math.max(group.lesson.furthestStep, lesson.step);
+  return { ...group, lesson: { ...lesson, furthestStep } };
+}
+
+function isQuestionClosed({ group, poll }: RoomDocument, question: string): boolean {
+  // A lesson has no poll. The question of its step N has the key `lesson/N`.
+  return group?.lesson
+    ? Number(question.split('/')[1]) < group.lesson.furthestStep
+    : poll !== null && getPollQuestion(poll) === question && !isPollAcceptingAnswers(poll);
+}
+
+function recordAnswer(document: RoomDocument, { question, node, choice }: GroupAnswer): GroupState {
+  const group = requireGroup(document);
+  if (!group.members.includes(node))
+    throw new QuorateError('no-group', 'Only the members of a group answer.');
+  if (isQuestionClosed(document, question))
+    throw new QuorateError('no-poll', 'The poll no longer accepts answers.');
+  const others = group.answers.filter((answer) => answer.node !== node || answer.question !== question);
+  // Each member has an equal share, so that nobody can displace another member's answers.
+  const surplus = others.filter((answer) => answer.node === node).at(-maxGroupAnswers / maxGroupMembers);
+  const kept = others.filter((answer) => answer !== surplus);
+  return { ...group, answers: [...kept, { question, node, choice }].slice(-maxGroupAnswers) };
+}
+
+/** Returns the activity of a replaced version, with the removals and the new seats of `document`. */
+function restoreActivity(
+  document: RoomDocument,
+  { activity }: ChangeOf<'restoreActivity'>,
+): Partial<RoomDocument> {
+  if (activity.witnessed <= document.witnessed)
+    throw new QuorateError('conflict', 'Another tab has restored the activity.');
+  return { ...activity, groupWork: activity.groupWork && mergeSeating(activity.groupWork, document) };
+}
+
+function mergeSeating(restored: GroupWork, { groupWork, removed }: RoomDocument): GroupWork {
+  const revoked = removed.filter((node) => findGroupOf(restored.groups, node));
+  let work = revoked.reduce(
+    (rest, node) => seat(rest, { node, group: null }),
+    startGenerations(restored, revoked),
+  );
+  for (const { number, members } of groupWork?.groups ?? [])
+    for (const node of members) {
+      const size = work.groups.find((group) => group.number === number)?.members.length ?? 0;
+      if (!findGroupOf(work.groups, node) && size < maxGroupMembers)
+        work = seat(work, { node, group: number });
+    }
+  return work;
+}

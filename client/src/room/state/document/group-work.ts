@@ -1,0 +1,133 @@
+import { CounterSchema } from '@quorate/protocols/core';
+import { NodeIdSchema } from '@quorate/runtime/wire';
+import * as v from 'valibot';
+import { maxGroupMembers, maxGroups } from '../../../api/seating.js';
+import type { AnswerTally, GroupAnswer } from '../../../api/types.js';
+import { LabProgressSchema } from './lab.js';
+import { WordingSchema } from './lesson.js';
+
+/** Maximum number of answers that a group keeps. The oldest is dropped first. */
+export const maxGroupAnswers = 16 * maxGroupMembers;
+export const maxFormerSeats = 32;
+export const maxSeatClaims = 64;
+
+const NameSchema = v.pipe(v.string(), v.maxLength(80));
+const countUpTo = (max: number) => v.pipe(CounterSchema, v.minValue(1), v.maxValue(max));
+
+export const GroupNumberSchema = countUpTo(maxGroups);
+export const RoundSchema = countUpTo(16);
+
+export const GroupListSchema = v.pipe(
+  v.array(
+    v.object({
+      number: GroupNumberSchema,
+      members: v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(maxGroupMembers), v.readonly()),
+    }),
+  ),
+  v.maxLength(maxGroups),
+  v.check((groups) => {
+    const all = groups.flatMap(({ number, members }) => [number, ...members]);
+    return new Set(all).size === all.length;
+  }, 'a tab or a group is listed twice'),
+  v.readonly(),
+);
+
+export const SeatingSchema = v.object({
+  size: countUpTo(maxGroupMembers),
+  seating: v.picklist(['dealt', 'choice']),
+  includesHost: v.boolean(),
+  groups: GroupListSchema,
+});
+
+export const GroupActivitySchema = v.variant('kind', [
+  v.object({
+    kind: v.picklist(['lab', 'lesson']),
+    id: NameSchema,
+    wording: v.exactOptional(WordingSchema),
+    language: v.exactOptional(NameSchema),
+  }),
+  v.object({ kind: v.literal('protocol'), protocol: NameSchema, options: v.optional(v.unknown()) }),
+]);
+
+export const SeatClaimSchema = v.object({ node: NodeIdSchema, seat: v.nullable(NodeIdSchema) });
+export const LabCheckpointSchema = v.pick(LabProgressSchema, [
+  'revision',
+  'round',
+  'move',
+  'verdicts',
+  'solved',
+]);
+
+/** Validates a `GroupWork`. */
+export const GroupWorkSchema = v.object({
+  ...SeatingSchema.entries,
+  claims: v.exactOptional(v.pipe(v.array(SeatClaimSchema), v.maxLength(maxSeatClaims), v.readonly())),
+  assignment: v.nullable(
+    v.object({
+      serial: CounterSchema,
+      activity: GroupActivitySchema,
+      paused: v.boolean(),
+      move: v.nullable(v.object({ serial: CounterSchema, round: RoundSchema })),
+      generations: v.exactOptional(
+        v.pipe(
+          v.array(v.object({ number: GroupNumberSchema, generation: CounterSchema })),
+          v.maxLength(maxGroups),
+          v.readonly(),
+        ),
+      ),
+      checkpoints: v.exactOptional(
+        v.pipe(
+          v.array(v.object({ ...LabCheckpointSchema.entries, number: GroupNumberSchema })),
+          v.maxLength(maxGroups),
+          v.readonly(),
+        ),
+      ),
+      formerSeats: v.exactOptional(
+        v.pipe(
+          v.array(v.object({ node: NodeIdSchema, number: GroupNumberSchema })),
+          v.maxLength(maxFormerSeats),
+          v.readonly(),
+        ),
+      ),
+    }),
+  ),
+});
+
+export const GroupAnswerSchema = v.object({ question: NameSchema, node: NodeIdSchema, choice: NameSchema });
+export const GroupAnswersSchema = v.pipe(
+  v.array(GroupAnswerSchema),
+  v.maxLength(maxGroupAnswers),
+  v.readonly(),
+);
+
+export const AnswerTalliesSchema = v.pipe(
+  v.array(
+    v.object({ question: NameSchema, respondents: v.array(NodeIdSchema), choices: v.array(NameSchema) }),
+  ),
+  v.everyItem(({ respondents, choices }) => choices.length > 0 && choices.length === respondents.length),
+  v.check((tallies) => tallies.flatMap(({ choices }) => choices).length <= maxGroupAnswers),
+);
+
+/** Returns the answers whose authors are members of a group and have no answer to the same question in it. */
+export function listMissingAnswers(
+  answers: readonly GroupAnswer[],
+  group: { readonly members: readonly string[]; readonly answers: readonly GroupAnswer[] },
+): GroupAnswer[] {
+  return answers.filter(
+    ({ node, question }) =>
+      group.members.includes(node) &&
+      !group.answers.some((each) => each.node === node && each.question === question),
+  );
+}
+
+/** Returns the answers in the form that the teacher receives. */
+export function tallyAnswers(answers: readonly GroupAnswer[]): readonly AnswerTally[] {
+  return [...new Set(answers.map(({ question }) => question))].map((question) => {
+    const given = answers.filter((answer) => answer.question === question);
+    return {
+      question,
+      respondents: given.map(({ node }) => node).sort(),
+      choices: given.map(({ choice }) => choice).sort(),
+    };
+  });
+}

@@ -1,0 +1,81 @@
+import { CounterSchema } from '@quorate/protocols/core';
+import { maxCommandTextLength, maxRecentCommands } from '@quorate/runtime/trace';
+import { NodeIdSchema } from '@quorate/runtime/wire';
+import * as v from 'valibot';
+import { maxPictureLength } from '../../../api/limits.js';
+import { maxGroupMembers, maxGroups } from '../../../api/seating.js';
+import type { GroupReport } from '../../../api/types.js';
+import { RunEntrySchema } from '../document/document.js';
+import { GroupKeySchema, SignedGroupDocumentSchema } from '../document/group-document.js';
+import { AnswerTalliesSchema } from '../document/group-work.js';
+import { LabProgressSchema } from '../document/lab.js';
+import { GroupLessonSchema, NodesSchema } from '../document/lesson.js';
+import { StoredChangesSchema } from './own-changes.js';
+
+export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object({
+  members: v.pipe(
+    v.array(v.object({ id: NodeIdSchema, availability: v.picklist(['up', 'crashed', 'closed', 'silent']) })),
+    v.maxLength(maxGroupMembers),
+  ),
+  run: v.nullable(
+    v.object({
+      ...v.pick(RunEntrySchema, ['id', 'protocol', 'voters', 'speed', 'paused', 'isAgreementViolated'])
+        .entries,
+      leader: v.nullable(NodeIdSchema),
+      epoch: CounterSchema,
+      isElecting: v.boolean(),
+      hasFaults: v.boolean(),
+      hasEquivocation: v.boolean(),
+      byzantineNodes: NodesSchema,
+      decided: v.pipe(
+        v.array(v.pipe(v.string(), v.maxLength(maxCommandTextLength))),
+        v.maxLength(maxRecentCommands),
+      ),
+    }),
+  ),
+  lab: v.nullable(LabProgressSchema),
+  lesson: v.nullable(GroupLessonSchema),
+  picture: v.nullable(v.pipe(v.string(), v.maxLength(maxPictureLength))),
+  answers: AnswerTalliesSchema,
+  durationsMs: v.object({
+    noQuorum: v.nullable(CounterSchema),
+    noLeader: v.nullable(CounterSchema),
+    pendingRequest: v.nullable(CounterSchema),
+    noRun: v.nullable(CounterSchema),
+    call: v.nullable(CounterSchema),
+  }),
+});
+
+/** Maximum number of group documents that a tab keeps besides its latest one. */
+export const maxEarlierGroupDocuments = 6;
+
+const StoredGroupDocumentSchema = v.object({
+  document: v.nullable(SignedGroupDocumentSchema),
+  /** The id of the assigned lab, or null for another activity. */
+  lab: v.nullable(v.string()),
+  changes: StoredChangesSchema,
+});
+export type StoredGroupDocument = v.InferOutput<typeof StoredGroupDocumentSchema>;
+
+/** What a tab stores about groups: its own group's documents and, for a teacher, each group's latest report. */
+export const StoredGroupsSchema = v.object({
+  ...StoredGroupDocumentSchema.entries,
+  /** The documents of earlier assignments, oldest first. */
+  earlier: v.pipe(v.array(StoredGroupDocumentSchema), v.maxLength(maxEarlierGroupDocuments)),
+  reports: v.pipe(
+    v.array(
+      v.object({
+        key: GroupKeySchema,
+        report: GroupReportSchema,
+        witnessed: CounterSchema,
+        /** When the group stopped reporting, in ms since the Unix epoch. Null if it was still reporting. */
+        lostAtMs: v.nullable(v.number()),
+      }),
+    ),
+    v.maxLength(maxGroups),
+  ),
+});
+export type StoredGroups = v.InferOutput<typeof StoredGroupsSchema>;
+
+export const noGroupDocument: StoredGroupDocument = { document: null, lab: null, changes: [] };
+export const emptyStoredGroups: StoredGroups = { ...noGroupDocument, earlier: [], reports: [] };

@@ -1,0 +1,203 @@
+import type { NodeId } from '@quorate/protocols/core';
+import type { Group } from '../../../api/types.js';
+import { Listeners } from '../../../net/index.js';
+import type { DocumentChange } from '../changes/changes.js';
+import { isActivityChange, isRemovedFromRoom } from '../changes/permissions.js';
+import { findActiveRunForNode, type RunEntry } from '../document/document.js';
+import { isSameGroup } from '../document/group-document.js';
+import { getGeneration } from '../document/group-generation.js';
+import type { RoomDocumentVersion } from '../document/signed.js';
+import { listSpares } from '../document/spares.js';
+import type { DoneCallback } from '../done-callback.js';
+import type { ChangeOptions } from './document-replica.js';
+import { GroupDocumentReplica } from './group-replica.js';
+import {
+  emptyStoredGroups,
+  maxEarlierGroupDocuments,
+  noGroupDocument,
+  type StoredGroupDocument,
+  type StoredGroups,
+} from './group-report.js';
+import { RoomDocumentReplica, type RoomDocumentReplicaOptions } from './room-replica.js';
+
+/** Time that gossip needs to span the room again after group work, in real ms. */
+const reunionMs = 15_000;
+
+/**
+ * The documents that this tab follows: the room's and, while groups work, that of one group. It presents them as
+ * one version, so the rest of the room treats a group's activity like that of a whole class.
+ */
+export class RoomDocuments {
+  readonly room: RoomDocumentReplica;
+  readonly #updated = new Listeners<[version: RoomDocumentVersion]>();
+  readonly #roomAdopted = new Listeners<[version: RoomDocumentVersion, mustBroadcast: boolean]>();
+  readonly #groupSigned = new Listeners<[]>();
+  /** Subscribes to changes of `version`. */
+  readonly onVersion = this.#updated.add;
+  /** Subscribes to new versions of the room document. `mustBroadcast` is true if linked tabs may lack one. */
+  readonly onRoomVersion = this.#roomAdopted.add;
+  /** Subscribes to the versions of the group's document that this tab signs. */
+  readonly onGroupSigned = this.#groupSigned.add;
+  /** The replica for this tab's own group or, if it has none, for the group that it has opened. */
+  group: GroupDocumentReplica | null = null;
+  /** The room's version, with the activity of `group` if there is one. Its signatures are those of the room. */
+  version: RoomDocumentVersion | null = null;
+  /** The groups, while they are working. Otherwise null. */
+  workingGroups: readonly Group[] | null = null;
+  readonly #options: RoomDocumentReplicaOptions;
+  #groupNumbers: ReadonlyMap<NodeId, number> = new Map();
+  #floodsUntilMs = 0;
+  #opened: number | null = null;
+  /** The documents that this tab had as a member before it followed `group`, oldest first. */
+  #history: readonly StoredGroupDocument[];
+  #isMember = false;
+
+  constructor(options: RoomDocumentReplicaOptions, { document, lab, changes, earlier } = emptyStoredGroups) {
+    this.#history = document === null ? earlier : [...earlier, { document, lab, changes }];
+    this.#options = options;
+    this.room = new RoomDocumentReplica(options);
+    this.room.onVersion((version, mustBroadcast) => {
+      if (this.workingGroups !== null) this.#floodsUntilMs = options.dateMs() + reunionMs;
+      this.#selectGroup();
+      this.#roomAdopted.emit(version, mustBroadcast || this.isFlooding);
+      this.#emit();
+    });
+    this.#selectGroup();
+  }
+
+  /** The run that this tab takes part in. Null if no run is active or the tab is in no group. */
+  get ownRun(): RunEntry | null {
+    return findActiveRunForNode(this.version?.document ?? null, this.#options.self);
+  }
+
+  /** The group documents to store. Those of earlier assignments are kept, because an assignment can return. */
+  get storedGroups(): Omit<StoredGroups, 'reports'> {
+    const all = this.#listOwnDocuments();
+    return { ...(all.at(-1) ?? noGroupDocument), earlier: all.slice(0, -1) };
+  }
+
+  #listOwnDocuments(): readonly StoredGroupDocument[] {
+    const { group } = this;
+    const latest = this.#isMember ? group?.lastSigned : undefined;
+    if (!latest?.document) return this.#history;
+    const earlier = this.#history.filter((stored) => !group?.supersedes(stored));
+    // A lab has results, so other activities are evicted first.
+    if (earlier.length > maxEarlierGroupDocuments)
+      earlier.splice(
+        Math.max(
+          0,
+          earlier.slice(0, -2).findIndex(({ lab }) => lab === null),
+        ),
+        1,
+      );
+    return [...earlier, latest];
+  }
+
+  /** True if every tab passes each room version on to its own links, because gossip does not cross between groups. */
+  get isFlooding(): boolean {
+    return this.workingGroups !== null || this.#options.dateMs() < this.#floodsUntilMs;
+  }
+
+  isRemoved(node: NodeId): boolean {
+    return isRemovedFromRoom(this.version, node);
+  }
+
+  /** Returns the number of the group in which a tab is working, or null. */
+  groupOf(node: NodeId): number | null {
+    return this.#groupNumbers.get(node) ?? null;
+  }
+
+  /** Follows a group's document, or stops doing so. It has no effect while this tab works in a group. */
+  openGroup(number: number | null): void {
+    this.#opened = number;
+    this.#selectGroup();
+    this.#emit();
+  }
+
+  /** Makes a change to whichever document it concerns, on behalf of `by`. */
+  change(change: DocumentChange, by: NodeId, done: DoneCallback, options?: ChangeOptions): void {
+    this.#selectReplica(change).change(change, by, done, options);
+  }
+
+  /** Returns the precondition of a change that is requested now. */
+  getPrecondition(change: DocumentChange): string {
+    return this.#selectReplica(change).getPrecondition(change);
+  }
+
+  #selectReplica(change: DocumentChange): GroupDocumentReplica | RoomDocumentReplica {
+    return (isActivityChange(change) && this.group) || this.room;
+  }
+
+  /** Calls `done`, possibly synchronously, once every version received so far has been processed. */
+  whenSettled(done: () => void): void {
+    this.room.whenSettled(() => (this.group === null ? done() : this.group.whenSettled(done)));
+  }
+
+  /** Discards a peer's state after its link has ended. */
+  forget(peer: NodeId): void {
+    this.room.forget(peer);
+    this.group?.forget(peer);
+  }
+
+  #selectGroup(): void {
+    const room = this.room.version;
+    if (room === null) return;
+    const { assignment = null, groups = [] } = room.document.groupWork ?? {};
+    this.workingGroups = assignment && groups;
+    this.#groupNumbers = new Map(
+      this.workingGroups?.flatMap(({ number, members }) =>
+        [...members, ...listSpares(room.document, members).map(({ node }) => node)].map(
+          (node) => [node, number] as const,
+        ),
+      ),
+    );
+    if (this.group !== null && this.group.key.assignment !== assignment?.serial) this.#opened = null;
+    const shown = groups.find(({ number }) => number === (this.groupOf(this.#options.self) ?? this.#opened));
+    const key =
+      assignment && shown
+        ? {
+            assignment: assignment.serial,
+            number: shown.number,
+            generation: getGeneration(assignment, shown.number),
+          }
+        : null;
+    if (!isSameGroup(key, this.group?.key ?? null)) {
+      const replaced = this.group;
+      this.#history = this.#listOwnDocuments();
+      // A visitor also carries the group's progress into its next generation.
+      const visited = replaced === null || this.#isMember ? [] : [replaced.lastSigned];
+      this.group =
+        key &&
+        this.#follow(new GroupDocumentReplica(this.#options, room, key, [...this.#history, ...visited]));
+      replaced?.close(key?.assignment === replaced.key.assignment ? null : room.signer);
+    }
+    this.#isMember = this.groupOf(this.#options.self) !== null;
+    if (this.group !== null) this.group.room = room;
+    this.#combine();
+  }
+
+  #follow(replica: GroupDocumentReplica): GroupDocumentReplica {
+    replica.onLost((kind, by, message) => this.room.note(kind, by, message));
+    replica.onVersion((_, isOwn) => {
+      if (this.group !== replica) return;
+      this.#combine();
+      if (isOwn) this.#groupSigned.emit();
+      this.#emit();
+    });
+    return replica;
+  }
+
+  #combine(): void {
+    const version = this.group?.version ? this.group.combine(this.group.version) : this.room.version;
+    this.version = version?.document.groupWork?.assignment?.paused === true ? pauseRuns(version) : version;
+  }
+
+  #emit(): void {
+    if (this.version !== null) this.#updated.emit(this.version);
+  }
+}
+
+function pauseRuns(version: RoomDocumentVersion): RoomDocumentVersion {
+  const runs = version.document.runs.map((run) => ({ ...run, paused: true }));
+  return { ...version, document: { ...version.document, runs } };
+}

@@ -1,0 +1,152 @@
+import type { NodeId } from '@quorate/protocols/core';
+import type { TabPresenceTracker } from '../../members/tabs/presence.js';
+import type { Reachability } from '../../members/tabs/reachability.js';
+import type { SignedCopy, TabRecord } from '../../members/tabs/roster.js';
+import type { SignedBroadcast } from '../../members/tabs/signed-broadcast.js';
+import { hashText } from '../../state/hash-text.js';
+import type { RoomDocuments } from '../../state/replication/room-documents.js';
+import type { ControlPlane, RoomServices } from './control-plane.js';
+import { type ControlMessage, ControlMessageError, maxBuckets } from './messages.js';
+
+export type AntiEntropyDependencies = {
+  readonly document: Pick<RoomDocuments, 'version'>;
+  readonly reachability: Pick<Reachability, 'peers' | 'isLargeRoom'>;
+  readonly presence: Pick<TabPresenceTracker, 'sharedRecords'>;
+  readonly records: Pick<SignedRecords, 'collect'>;
+  readonly controlPlane: Pick<ControlPlane, 'send'>;
+};
+
+/**
+ * Repairs missed broadcasts. It periodically compares this tab's copy of the shared room state with a
+ * neighbour's, and exchanges the state if the copies differ.
+ */
+export class AntiEntropy {
+  readonly #context: AntiEntropyDependencies;
+  #turn = 0;
+
+  constructor(context: AntiEntropyDependencies) {
+    this.#context = context;
+  }
+
+  sendDigest(): void {
+    const { reachability, controlPlane } = this.#context;
+    const peers = [...reachability.peers];
+    const peer = peers[this.#turn % Math.max(1, peers.length)];
+    this.#turn += 1;
+    if (peer === undefined) return;
+    const bucketCount = reachability.isLargeRoom ? maxBuckets : 1;
+    controlPlane.send(peer, { type: 'digest', ...this.#digest(peer, bucketCount) });
+  }
+
+  /** Handles a neighbour's digest. If it differs from the local one, the two tabs exchange what differs. */
+  compare(from: NodeId, theirs: Extract<ControlMessage, { type: 'digest' }>): void {
+    const own = this.#digest(from, theirs.tabs.length);
+    const differs = own.tabs.map((hash, bucket) => hash !== theirs.tabs[bucket]);
+    if (own.document !== theirs.document || differs.includes(true)) this.sendState(from, true, differs);
+  }
+
+  /** Sends this tab's document, and its tab records in the selected buckets, to a neighbour. */
+  sendState(to: NodeId, wantsReply: boolean, buckets = [true]): void {
+    const { document, presence, records, controlPlane } = this.#context;
+    const ids = presence.sharedRecords(to).map(({ origin }) => origin);
+    records.collect(
+      ids.filter((id) => buckets[hashText(id) % buckets.length]),
+      (tabs) =>
+        controlPlane.send(to, {
+          type: 'sync',
+          document: document.version?.signed ?? null,
+          tabs,
+          wantsReply,
+          buckets,
+        }),
+    );
+  }
+
+  /** Sends the signed records of these tabs to a neighbour. */
+  sendRecords(to: NodeId, ids: readonly NodeId[]): void {
+    const { records, controlPlane } = this.#context;
+    records.collect(ids, (tabs) => {
+      if (tabs.length > 0) controlPlane.send(to, { type: 'sync', document: null, tabs, wantsReply: false });
+    });
+  }
+
+  #digest(peer: NodeId, bucketCount: number): { readonly document: number; readonly tabs: number[] } {
+    const { version } = this.#context.document;
+    const tabs = new Array<number>(bucketCount).fill(0);
+    for (const { origin: id, stamp } of this.#context.presence.sharedRecords(peer)) {
+      const bucket = hashText(id) % bucketCount;
+      tabs[bucket] = ((tabs[bucket] ?? 0) ^ hashText(`${id}/${stamp}`)) >>> 0;
+    }
+    return { document: version === null ? 0 : hashText(version.digest), tabs };
+  }
+}
+
+/**
+ * Verifies the signed records that anti-entropy exchanges. A record from its own tab is verified only when it has
+ * to be passed on, which a full mesh rarely needs.
+ */
+export class SignedRecords {
+  readonly #context: RoomServices;
+
+  constructor(context: RoomServices) {
+    this.#context = context;
+    context.controlPlane.broadcaster.onSignedRecord((record, signed) =>
+      context.presence.receiveVerified(record, signed),
+    );
+  }
+
+  /** Handles a record in a neighbour's `sync` message. */
+  receive(from: NodeId, signed: SignedBroadcast): void {
+    const { roster, presence, controlPlane } = this.#context;
+    const isNeeded = (): boolean => signed.stamp > (roster.getSigned(signed.origin)?.signed.stamp ?? -1);
+    if (!isNeeded()) return;
+    const record = this.#decode(from, signed);
+    if (record === null) return;
+    // The link has already delivered the unsigned record.
+    if (signed.origin === from && signed.stamp <= (roster.get(from)?.stamp ?? -1))
+      return roster.setSigned(from, { signed, isVerified: false });
+    controlPlane.broadcaster.verifier.verify({ from, lane: 'sync', signed, record, isNeeded }, (verdict) => {
+      if (verdict === 'valid') presence.receiveVerified(record, signed);
+    });
+  }
+
+  /** Calls `done` with the verified records of these tabs. Passing on a forged one would get this tab blamed. */
+  collect(tabs: readonly NodeId[], done: (records: SignedBroadcast[]) => void): void {
+    const copies = tabs.flatMap((id) => this.#context.roster.getSigned(id) ?? []);
+    let remaining = copies.length + 1;
+    const countDown = (): void => {
+      remaining -= 1;
+      if (remaining === 0) done(copies.flatMap(({ signed, isVerified }) => (isVerified ? signed : [])));
+    };
+    for (const copy of copies) this.#verifyStored(copy, countDown);
+    countDown();
+  }
+
+  #verifyStored(copy: SignedCopy, done: () => void): void {
+    if (copy.isVerified) return done();
+    const { roster, controlPlane } = this.#context;
+    const { signed } = copy;
+    const from = signed.origin;
+    const finish = (isValid: boolean): void => {
+      copy.isVerified ||= isValid;
+      if (!copy.isVerified && roster.getSigned(from) === copy) roster.setSigned(from, undefined);
+      done();
+    };
+    const record = this.#decode(from, signed);
+    if (record === null) return finish(false);
+    const check = { from, lane: 'sync', signed, record, isNeeded: () => !copy.isVerified } as const;
+    controlPlane.broadcaster.verifier.verify(check, (verdict) => finish(verdict === 'valid'));
+  }
+
+  #decode(from: NodeId, signed: SignedBroadcast): TabRecord | null {
+    const { controlPlane, scheduler } = this.#context;
+    try {
+      const message = controlPlane.broadcaster.decoder.decodeSigned(from, signed, scheduler.now());
+      if (message.type === 'tab') return message.tab;
+      throw new ControlMessageError('malformed', `${message.type} is not a tab record`);
+    } catch (error) {
+      controlPlane.refuseInvalid(from, error);
+      return null;
+    }
+  }
+}

@@ -1,0 +1,238 @@
+import { concatBytes } from '@noble/hashes/utils.js';
+import { KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
+import { decodeValue, WireError } from '@quorate/protocols/encoding';
+import type { Scheduler } from '../../../net/index.js';
+import { type FrameLane, Listeners, type Mesh, type SendOutcome } from '../../../net/index.js';
+import type { TabPresenceTracker } from '../../members/tabs/presence.js';
+import type { Reachability } from '../../members/tabs/reachability.js';
+import type { Roster } from '../../members/tabs/roster.js';
+import { rejectionNoticeRateLimits } from '../../state/rejections.js';
+import type { RoomDocuments } from '../../state/replication/room-documents.js';
+import type { GossipOverlayRoomServices, LazyOverlay } from './lazy-overlay.js';
+import {
+  type ControlMessage,
+  ControlMessageError,
+  encodeControlMessage,
+  encodeRejectionNotice,
+  parseControlMessage,
+  type RejectionNotice,
+  type RoomBroadcast,
+  readRejectionNotice,
+} from './messages.js';
+import { type BroadcastVerifierDependencies, RoomBroadcaster } from './room-broadcaster.js';
+import type { RoomQuotas } from './room-quotas.js';
+
+/**
+ * The first byte of a frame that carries trace events. It distinguishes them from snapshots, which use the
+ * same low-priority channel.
+ */
+const traceFrameTag = 0;
+const dataFrameTag = 1;
+const overQuota = {
+  plane: 'control',
+  code: 'too-often',
+  message: 'this tab has exceeded its quota of messages; wait a few seconds',
+};
+
+/** The dependencies that the components above the control plane have in common. */
+export type RoomServices = {
+  readonly self: NodeId;
+  readonly scheduler: Scheduler;
+  readonly mesh: Mesh;
+  /** Emits when anything in `Room.info()` or the document may have changed. */
+  readonly changed: Listeners<[]>;
+  readonly document: RoomDocuments;
+  readonly roster: Roster;
+  readonly reachability: Reachability;
+  readonly quotas: RoomQuotas;
+  readonly presence: TabPresenceTracker;
+  readonly controlPlane: ControlPlane;
+};
+
+export type ControlPlaneDependencies = GossipOverlayRoomServices &
+  Omit<BroadcastVerifierDependencies, 'onInvalid'> & {
+    readonly mesh: Pick<Mesh, 'send' | 'on'>;
+    readonly document: Pick<RoomDocuments, 'isRemoved'>;
+  };
+
+/**
+ * Sends and receives a tab's messages over its links to other tabs. It carries both the room's control
+ * messages and the nodes' protocol messages.
+ */
+export class ControlPlane {
+  readonly #messageReceived = new Listeners<[from: NodeId, message: ControlMessage]>();
+  readonly #dataReceived = new Listeners<[from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean]>();
+  readonly #traceReceived = new Listeners<[from: NodeId, frame: Uint8Array<ArrayBuffer>]>();
+  readonly #linkChanged = new Listeners<[peer: NodeId, isUp: boolean, hasLeft: boolean]>();
+  readonly #messageDropped = new Listeners<[from: NodeId, refusal: RejectionNotice]>();
+  readonly #refusalReceived = new Listeners<[by: NodeId, refusal: RejectionNotice]>();
+  /** Subscribes to control messages. A link or a signature has shown that `from` created the message. */
+  readonly onMessage = this.#messageReceived.add;
+  readonly onDataFrame = this.#dataReceived.add;
+  readonly onTraceFrame = this.#traceReceived.add;
+  readonly onLinkChange = this.#linkChanged.add;
+  /** Subscribes to the messages that this tab drops and notifies the sender of. Rate-limited per peer. */
+  readonly onBadMessage = this.#messageDropped.add;
+  /** Subscribes to peers' reports that they dropped a message from this tab. Rate-limited per peer. */
+  readonly onRefused = this.#refusalReceived.add;
+  readonly broadcaster: RoomBroadcaster;
+  readonly #context: ControlPlaneDependencies;
+  /** The linked tabs that take no part in this tab's gossip, because they work in another group. */
+  readonly #outOfScope = new Set<NodeId>();
+  readonly #refusing = new KeyedTokenBuckets(rejectionNoticeRateLimits);
+  readonly #refused = new KeyedTokenBuckets(rejectionNoticeRateLimits);
+
+  constructor(context: ControlPlaneDependencies) {
+    const { mesh, document, reachability } = context;
+    this.#context = context;
+    this.broadcaster = new RoomBroadcaster({
+      ...context,
+      send: (to, message) => this.send(to, { type: 'overlay', message }),
+      sendToPeers: (message, type) => this.#sendToPeers(message, type),
+      onInvalid: (from, error) => this.refuseInvalid(from, error),
+      onBroadcast: (origin, update) => this.#messageReceived.emit(origin, update),
+    });
+    mesh.on({
+      onUp: (peer) => {
+        reachability.peers.add(peer);
+        this.#linkChanged.emit(peer, true, false);
+        if (document.isRemoved(peer)) return;
+        if (!reachability.isInScope(peer)) return void this.#outOfScope.add(peer);
+        // Now that it is linked, the peer will ignore the gossiped copies of these.
+        for (const { body: payload } of this.overlay.queued) this.send(peer, { type: 'broadcast', payload });
+        this.overlay.peer(peer, true);
+      },
+      onDown: (peer, reason) => {
+        this.#context.reachability.recordLinkDown(peer, reason);
+        reachability.peers.delete(peer);
+        this.#outOfScope.delete(peer);
+        this.overlay.peer(peer, false);
+        this.#linkChanged.emit(peer, false, reason === 'left');
+      },
+      onFrame: (peer, lane, frame) => this.#onFrame(peer, lane, frame),
+      // The mesh has already notified the peer.
+      onViolation: (peer, { code, message }) => this.#report(peer, { plane: 'link', code, message }),
+      onViolationReported: (peer, code) => this.#onRefusal(peer, { plane: 'link', code, message: '' }),
+    });
+  }
+
+  get overlay(): LazyOverlay {
+    return this.broadcaster.overlay;
+  }
+
+  /** Confines gossip to the tabs that are in scope. Call it when the groups may have changed. */
+  followScope(): void {
+    const { reachability, document } = this.#context;
+    for (const peer of reachability.peers) {
+      const isInScope = reachability.isInScope(peer);
+      if (isInScope !== this.#outOfScope.has(peer) || document.isRemoved(peer)) continue;
+      this.#outOfScope[isInScope ? 'delete' : 'add'](peer);
+      this.overlay.peer(peer, isInScope);
+    }
+  }
+
+  /** Notifies a peer that one of its messages was dropped and reports that locally. Both are rate-limited. */
+  refuse(to: NodeId, refusal: RejectionNotice): void {
+    if (this.#report(to, refusal)) this.#context.mesh.send(to, 'control', encodeRejectionNotice(refusal));
+  }
+
+  /** Refuses a control message because decoding or validating it failed with `error`. */
+  refuseInvalid(from: NodeId, error: unknown): void {
+    this.refuse(from, refusalOf(error));
+  }
+
+  #report(peer: NodeId, refusal: RejectionNotice): boolean {
+    if (!this.#refusing.tryConsume(peer, this.#context.scheduler.now())) return false;
+    this.#messageDropped.emit(peer, refusal);
+    return true;
+  }
+
+  #onRefusal(by: NodeId, refusal: RejectionNotice): void {
+    if (this.#refused.tryConsume(by, this.#context.scheduler.now())) this.#refusalReceived.emit(by, refusal);
+  }
+
+  /** Sends a message to a linked tab. It is dropped if there is no link. */
+  send(to: NodeId, message: ControlMessage): SendOutcome {
+    // A full lane loses messages. The next digest repairs the document and the records; other senders check the outcome.
+    return this.#context.mesh.send(to, 'control', encodeControlMessage(message));
+  }
+
+  /** Broadcasts a message to every other tab in the room, over multiple hops if necessary. */
+  broadcast(message: RoomBroadcast): void {
+    this.broadcaster.broadcast(message);
+  }
+
+  #sendToPeers(message: ControlMessage, type: RoomBroadcast['type']): void {
+    const frame = encodeControlMessage(message);
+    const { reachability, document, mesh } = this.#context;
+    // Other groups and removed tabs receive only the room document.
+    for (const peer of reachability.peers)
+      if (type === 'document' || (!document.isRemoved(peer) && reachability.isInAudience(peer)))
+        mesh.send(peer, 'control', frame);
+  }
+
+  /**
+   * Sends a frame of trace events on the link's low-priority `bulk` channel, so that it delays nothing else.
+   * Returns false if it was dropped.
+   */
+  sendTrace(to: NodeId, frame: Uint8Array): boolean {
+    const outcome = this.#context.mesh.send(to, 'bulk', concatBytes(Uint8Array.of(traceFrameTag), frame));
+    return outcome === 'sent' || outcome === 'queued';
+  }
+
+  sendDataFrame(to: NodeId, frame: Uint8Array, bulk: boolean): void {
+    if (bulk) this.#context.mesh.send(to, 'bulk', concatBytes(Uint8Array.of(dataFrameTag), frame));
+    else this.#context.mesh.send(to, 'protocol', frame);
+  }
+
+  #onFrame(peer: NodeId, lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void {
+    if (lane === 'protocol') this.#dataReceived.emit(peer, frame, false);
+    else if (lane === 'control') this.#decode(peer, frame);
+    else if (frame[0] === dataFrameTag) this.#dataReceived.emit(peer, frame.slice(1), true);
+    else this.#traceReceived.emit(peer, frame.slice(1));
+  }
+
+  #decode(peer: NodeId, encoded: Uint8Array): void {
+    if (this.#context.document.isRemoved(peer)) return;
+    const { quotas } = this.#context;
+    if (!quotas.admitFrame(peer)) return this.refuse(peer, overQuota);
+    const read = readFrame(encoded);
+    quotas.chargeFrame(peer, encoded.length, 'message' in read ? read.message : null);
+    if ('error' in read) this.refuseInvalid(peer, read.error);
+    else if ('refusal' in read) this.#onRefusal(peer, read.refusal);
+    else this.#dispatch(peer, read.message);
+  }
+
+  #dispatch(peer: NodeId, message: ControlMessage): void {
+    if (message.type !== 'overlay' && message.type !== 'broadcast')
+      return this.#messageReceived.emit(peer, message);
+    if (message.type === 'broadcast') this.broadcaster.receiveDirect(peer, message.payload);
+    else if (!this.#outOfScope.has(peer)) this.broadcaster.receive(peer, message.message);
+  }
+}
+
+type ReadFrame =
+  | { readonly message: ControlMessage }
+  | { readonly refusal: RejectionNotice }
+  | { readonly error: unknown };
+
+/**
+ * Decodes a frame and returns a decoding error instead of throwing it. Decoding is kept separate from
+ * handling, so that a local bug is not blamed on the sender.
+ */
+function readFrame(encoded: Uint8Array): ReadFrame {
+  try {
+    const value = decodeValue(encoded);
+    const refusal = readRejectionNotice(value);
+    return refusal === null ? { message: parseControlMessage(value) } : { refusal };
+  } catch (error) {
+    return { error };
+  }
+}
+
+function refusalOf(error: unknown): RejectionNotice {
+  const message = error instanceof Error ? error.message : String(error);
+  if (error instanceof ControlMessageError || error instanceof WireError)
+    return { plane: 'control', code: error.code, message };
+  return { plane: 'control', code: error instanceof RangeError ? 'oversized' : 'malformed', message };
+}

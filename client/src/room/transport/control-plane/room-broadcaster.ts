@@ -1,0 +1,320 @@
+import { evictOldest, KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
+import type { GossipMessage, PlumtreeGossipMessage } from '@quorate/protocols/gossip';
+import { deflate, inflate, readInflatedLength, traceCompressionDictionary } from '@quorate/runtime/wire';
+import {
+  FairTaskQueue,
+  Listeners,
+  type MeshIdentityProvider,
+  RelayVerifier,
+  type Scheduler,
+  type Verdict,
+} from '../../../net/index.js';
+import { maxTabs, type Roster, type TabRecord } from '../../members/tabs/roster.js';
+import {
+  type BroadcastPosition,
+  encodeBroadcastStatement,
+  fromGossip,
+  isLaterBroadcast,
+  maxBroadcastBytes,
+  type SignedBroadcast,
+  toGossip,
+} from '../../members/tabs/signed-broadcast.js';
+import { getRoomRole } from '../../state/changes/permissions.js';
+import type { RoomDocuments } from '../../state/replication/room-documents.js';
+import { type GossipOverlayRoomServices, LazyOverlay } from './lazy-overlay.js';
+import {
+  type ControlMessage,
+  ControlMessageError,
+  decodeControlMessage,
+  encodeControlMessage,
+  isRoomBroadcast,
+  type RoomBroadcast,
+} from './messages.js';
+import type { RoomGossipOverlay } from './room-overlay.js';
+import type { RoomQuotas } from './room-quotas.js';
+
+/** Maximum size of a compressed broadcast. It leaves space for the signature in a gossip payload. */
+const maxBodyBytes = maxBroadcastBytes - 128;
+const maxUnsignedBroadcasts = 256;
+/** Maximum number of topics whose latest broadcast is remembered. It covers every topic of a full room. */
+const maxTopics = 8 * maxTabs;
+/**
+ * Rate limits on the broadcasts of one student that this tab verifies for one neighbour. They are far below the
+ * limits for a neighbour, so that a correct tab does not exceed those by relaying a flood.
+ */
+const originLimits = { burst: 40, perSecond: 5, bytesBurst: 1024 * 1024, bytesPerSecond: 64 * 1024 } as const;
+const maxQueuedChecks = 4 * maxTabs;
+const maxInflatedBytes = 1024 * 1024;
+/** Maximum size of a signed record. The compressed records of a full room must fit in one frame. */
+const maxRecordBytes = { compressed: 12 * 1024, inflated: 48 * 1024 } as const;
+/**
+ * Rate limits on the broadcasts that one neighbour may send or relay. They allow for the burst when forty tabs
+ * join at once. Bytes are counted after decompression.
+ */
+const neighbourLimits = {
+  burst: 2_000,
+  perSecond: 500,
+  bytesBurst: 8 * 1024 * 1024,
+  bytesPerSecond: 1024 * 1024,
+} as const;
+
+export type RoomBroadcasterDependencies = GossipOverlayRoomServices &
+  BroadcastVerifierDependencies & {
+    readonly send: (to: NodeId, message: GossipMessage) => void;
+    /** Sends a message to every linked tab that may receive this type of broadcast. */
+    readonly sendToPeers: (message: ControlMessage, type: RoomBroadcast['type']) => void;
+    readonly onBroadcast: (origin: NodeId, update: RoomBroadcast) => void;
+  };
+
+/**
+ * Broadcasts messages to every tab in the room. Linked tabs receive an unsigned copy at once, because the link
+ * authenticates it. The others receive a signed copy by gossip. A tab verifies that copy before it forwards it or
+ * marks it as received, so a forgery suppresses nothing and is blamed on the neighbour that sent it.
+ */
+export class RoomBroadcaster {
+  readonly overlay: LazyOverlay;
+  readonly decoder = new BroadcastDecoder();
+  readonly verifier: BroadcastVerifier;
+  readonly #recordSigned = new Listeners<[record: TabRecord, signed: SignedBroadcast]>();
+  /** Subscribes to the records that this tab has signed, or has received by gossip and verified. */
+  readonly onSignedRecord = this.#recordSigned.add;
+  readonly #context: RoomBroadcasterDependencies;
+  readonly #signing = new FairTaskQueue(maxUnsignedBroadcasts);
+  /** The latest verified broadcast on each topic. */
+  readonly #latest = new Map<string, BroadcastPosition>();
+  /** The latest broadcast that awaits verification, by neighbour and topic. */
+  readonly #queued = new Map<string, SignedBroadcast>();
+  #stamp: number | undefined;
+  #sequence = 0;
+
+  constructor(context: RoomBroadcasterDependencies) {
+    this.#context = context;
+    this.overlay = new LazyOverlay(context);
+    this.verifier = new BroadcastVerifier(context);
+  }
+
+  /** Broadcasts a message to every other tab in the room. */
+  broadcast(update: RoomBroadcast): void {
+    const body = encodeBroadcast(update);
+    // Anti-entropy later detects an update that is dropped here.
+    if (body.length > maxBodyBytes)
+      return console.warn(`A room broadcast of ${body.length} bytes is too large to send.`);
+    const { sendToPeers, reachability } = this.#context;
+    sendToPeers({ type: 'broadcast', payload: body }, update.type);
+    // Without any link, the overlay queues the broadcast for the first neighbour.
+    const needsGossip = (): boolean => reachability.peers.size === 0 || reachability.isPartial;
+    if (update.type === 'tab') {
+      this.#stamp = update.tab.stamp;
+      this.#sign(body, (signed) => {
+        this.#recordSigned.emit(update.tab, signed);
+        if (needsGossip()) this.overlay.broadcast(signed);
+        // Even in a full mesh, the neighbours must be able to pass the record on after this tab has closed.
+        else sendToPeers({ type: 'sync', document: null, tabs: [signed], wantsReply: false }, 'tab');
+      });
+    } else if (needsGossip()) this.#sign(body, (signed) => this.overlay.broadcast(signed));
+  }
+
+  /** Calls `done` once the broadcasts so far have been signed and sent. */
+  whenSent(done: () => void): void {
+    const isQueued = this.#signing.add((ended) => {
+      ended();
+      done();
+    });
+    if (!isQueued) done();
+  }
+
+  /** Handles a gossip message from a neighbour. */
+  receive(from: NodeId, body: unknown): void {
+    this.overlay.whenLoaded((overlay) => this.#receive(overlay, from, body));
+  }
+
+  #receive(overlay: RoomGossipOverlay, from: NodeId, body: unknown): void {
+    try {
+      const message = overlay.parse(body);
+      // The room has its own anti-entropy and never requests repairs, whose payloads would be forwarded
+      // unverified.
+      if (message.type === 'repair') throw new ControlMessageError('malformed', 'unsolicited repair message');
+      if (message.type === 'gossip' && !overlay.has(message)) this.#receiveGossip(overlay, from, message);
+      else overlay.receive(from, message);
+    } catch (error) {
+      this.#context.onInvalid(from, error);
+    }
+  }
+
+  /** Handles a broadcast that arrived directly from its origin. */
+  receiveDirect(from: NodeId, payload: Uint8Array): void {
+    try {
+      this.#context.onBroadcast(from, this.decoder.decode(from, payload, this.#context.scheduler.now()));
+    } catch (error) {
+      this.#context.onInvalid(from, error);
+    }
+  }
+
+  #sign(body: Uint8Array<ArrayBuffer>, done: (signed: SignedBroadcast) => void): void {
+    const { self: origin, incarnation: originIncarnation, identity, roster } = this.#context;
+    this.#sequence += 1;
+    const stamp = this.#stamp ?? roster.get(origin)?.stamp ?? 0;
+    const broadcast = { origin, originIncarnation, sequence: this.#sequence, stamp, body };
+    this.#signing.add((ended) =>
+      identity.sign(encodeBroadcastStatement(identity.room, broadcast), (signature) => {
+        if (signature !== null) done({ ...broadcast, signature: signature.slice() });
+        ended();
+      }),
+    );
+  }
+
+  #receiveGossip(overlay: RoomGossipOverlay, from: NodeId, gossip: PlumtreeGossipMessage): void {
+    const signed = fromGossip(gossip.message);
+    if (signed.origin === this.#context.self) return;
+    if (signed.body.length > maxBodyBytes) throw new RangeError('the broadcast is too large');
+    const update = this.decoder.decodeSigned(from, signed, this.#context.scheduler.now());
+    const topic = getTopic(signed.origin, update);
+    // An unverified broadcast may supersede only those from the same neighbour, who could withhold them anyway.
+    const slot = `${from} ${topic}`;
+    if (isLaterBroadcast(signed, this.#queued.get(slot))) this.#queued.set(slot, signed);
+    const isLatest = (): boolean =>
+      topic === null ||
+      (this.#queued.get(slot) === signed && isLaterBroadcast(signed, this.#latest.get(topic)));
+    const isNeeded = (): boolean => !overlay.has(gossip) && isLatest() && !this.#isFromEarlierPage(signed);
+    const record = update.type === 'tab' ? update.tab : undefined;
+    const lane = update.type === 'document' ? 'document' : 'gossip';
+    this.verifier.verify({ from, lane, signed, record, isNeeded }, (verdict) => {
+      if (this.#queued.get(slot) === signed) this.#queued.delete(slot);
+      // Plumtree also needs the duplicates, to prune its tree.
+      if (verdict === 'valid' || overlay.has(gossip))
+        overlay.receive(from, { ...gossip, message: toGossip(signed) });
+      if (verdict !== 'valid') return;
+      const { stamp, sequence } = signed;
+      if (topic !== null) evictOldest(this.#latest.set(topic, { stamp, sequence }), maxTopics);
+      this.#deliver(signed, update);
+    });
+  }
+
+  #isFromEarlierPage({ origin, originIncarnation, stamp }: SignedBroadcast): boolean {
+    const current = this.#context.roster.getSigned(origin)?.signed;
+    return current !== undefined && originIncarnation !== current.originIncarnation && stamp < current.stamp;
+  }
+
+  #deliver(signed: SignedBroadcast, update: RoomBroadcast): void {
+    const { reachability, onBroadcast } = this.#context;
+    if (update.type === 'tab') this.#recordSigned.emit(update.tab, signed);
+    // A linked origin has also sent the broadcast directly.
+    else if (reachability.isPartial && !reachability.peers.has(signed.origin))
+      onBroadcast(signed.origin, update);
+  }
+}
+
+/**
+ * Returns the topic of a broadcast. A later broadcast on the same topic makes it obsolete. Evidence has no topic,
+ * because it never becomes obsolete.
+ */
+function getTopic(origin: NodeId, update: RoomBroadcast): string | null {
+  return update.type === 'evidence' ? null : `${origin} ${update.type}`;
+}
+
+export type BroadcastVerifierDependencies = {
+  readonly identity: MeshIdentityProvider;
+  readonly scheduler: Pick<Scheduler, 'now'>;
+  readonly roster: Pick<Roster, 'get' | 'getSigned'>;
+  readonly document: Pick<RoomDocuments, 'version'>;
+  readonly quotas: RoomQuotas;
+  /** Called when a message that a neighbour sent or relayed is dropped. */
+  readonly onInvalid: (from: NodeId, error: unknown) => void;
+};
+
+type BroadcastCheck = {
+  /** The neighbour that supplied the broadcast. */
+  readonly from: NodeId;
+  /** Each neighbour has a queue for each lane, so that a backlog of records does not delay a pause. */
+  readonly lane: 'document' | 'gossip' | 'sync';
+  readonly signed: SignedBroadcast;
+  /** The record in the broadcast, if any. Other broadcasts are verified with the key in the roster. */
+  readonly record: TabRecord | undefined;
+  /** Called just before the verification. Returns false if the broadcast has become a duplicate or obsolete. */
+  readonly isNeeded: () => boolean;
+};
+
+/** Verifies signed broadcasts one at a time, and serves the neighbours in turn. */
+class BroadcastVerifier {
+  readonly #context: BroadcastVerifierDependencies;
+  readonly #verifier: RelayVerifier;
+  readonly #queue = new FairTaskQueue(maxQueuedChecks);
+  readonly #budgets = new KeyedTokenBuckets(originLimits);
+
+  constructor(context: BroadcastVerifierDependencies) {
+    this.#context = context;
+    this.#verifier = new RelayVerifier(context.identity, () => context.scheduler.now());
+  }
+
+  /** Calls `done` once, possibly synchronously. A broadcast that is not needed or exceeds a limit is `rejected`. */
+  verify(check: BroadcastCheck, done: (verdict: Verdict) => void): void {
+    const task = (ended: () => void): void =>
+      this.#run(check, (verdict) => {
+        try {
+          if (verdict === 'forged')
+            this.#context.onInvalid(
+              check.from,
+              new ControlMessageError('forged', 'a broadcast has an invalid signature'),
+            );
+          done(verdict);
+        } finally {
+          ended();
+        }
+      });
+    if (!this.#queue.add(task, `${check.from} ${check.lane}`)) done('rejected');
+  }
+
+  #run({ from, signed, record, isNeeded }: BroadcastCheck, done: (verdict: Verdict) => void): void {
+    const { identity, roster } = this.#context;
+    const { origin: signer, signature } = signed;
+    const tab = record ?? roster.get(signer);
+    if (!isNeeded() || tab === undefined || !this.#isWithinLimits(from, signed)) return done('rejected');
+    const bytes = encodeBroadcastStatement(identity.room, signed);
+    this.#verifier.verify(
+      from,
+      { signer, publicKey: tab.publicKey, ticket: tab.ticket, bytes, signature },
+      done,
+    );
+  }
+
+  #isWithinLimits(from: NodeId, { origin, body }: SignedBroadcast): boolean {
+    const { document, scheduler, quotas } = this.#context;
+    if (getRoomRole(document.version, origin) !== 'student') return true;
+    if (this.#budgets.tryConsume(`${from} ${origin}`, scheduler.now(), measureBroadcast(body))) return true;
+    // The signature has not been verified yet, so only the link can identify the origin.
+    if (from === origin) quotas.exceeded.emit({ member: origin, quota: 'messages', isCertain: false });
+    return false;
+  }
+}
+
+export function encodeBroadcast(message: RoomBroadcast): Uint8Array<ArrayBuffer> {
+  return deflate(encodeControlMessage(message), traceCompressionDictionary);
+}
+
+/** Returns the number of bytes for which an encoded broadcast counts in rate limits. */
+function measureBroadcast(body: Uint8Array): number {
+  return Math.max(body.length, Math.min(maxInflatedBytes, readInflatedLength(body)));
+}
+
+/** Decodes and validates broadcasts within a budget for each neighbour. Its methods throw if either check fails. */
+class BroadcastDecoder {
+  readonly #budgets = new KeyedTokenBuckets(neighbourLimits);
+
+  decode(from: NodeId, body: Uint8Array, nowMs: number): RoomBroadcast {
+    if (!this.#budgets.tryConsume(from, nowMs, measureBroadcast(body)))
+      throw new ControlMessageError('too-often', 'too many broadcasts from one tab; wait a few seconds');
+    const message = decodeControlMessage(inflate(body, maxInflatedBytes, traceCompressionDictionary));
+    if (isRoomBroadcast(message)) return message;
+    throw new ControlMessageError('malformed', `${message.type} cannot be broadcast`);
+  }
+
+  /** Decodes a signed broadcast without verifying its signature. */
+  decodeSigned(from: NodeId, { origin, stamp, body }: SignedBroadcast, nowMs: number): RoomBroadcast {
+    const message = this.decode(from, body, nowMs);
+    if (message.type !== 'tab') return message;
+    if (body.length > maxRecordBytes.compressed || measureBroadcast(body) > maxRecordBytes.inflated)
+      throw new RangeError('the tab record is too large');
+    if (message.tab.id === origin && message.tab.stamp === stamp) return message;
+    throw new ControlMessageError('malformed', 'the record does not match its broadcast');
+  }
+}

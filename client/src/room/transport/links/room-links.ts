@@ -1,0 +1,271 @@
+import type { NodeId } from '@quorate/protocols/core';
+import { QuorateError } from '../../../api/error.js';
+import type { Mesh, Scheduler } from '../../../net/index.js';
+import { type Reachability, unusedLinkLingerMs } from '../../members/tabs/reachability.js';
+import type { Roster } from '../../members/tabs/roster.js';
+import { listSigners } from '../../state/changes/permissions.js';
+import { listGroupNodes } from '../../state/document/spares.js';
+import type { DoneCallback } from '../../state/done-callback.js';
+import type { RoomDocuments } from '../../state/replication/room-documents.js';
+import type { Tunnels } from '../tunnels/tunnels.js';
+import { ExtraLinkSelector, type RoomTopology } from './room-topology.js';
+
+/**
+ * In rooms with more than `fromTabs` tabs, a tab keeps only this many links to former neighbours. Neighbours change
+ * so quickly while a large class joins that those links would otherwise pile up.
+ */
+const lingerLimit = { fromTabs: 20, links: 2 } as const;
+/** How long to wait for an on-demand link to come up, in real ms. */
+const linkTimeoutMs = 10_000;
+/**
+ * How long to wait for a tunnel (a connection forwarded through other tabs) to open, in real ms. It allows
+ * time to fall back to a direct link if the tunnel fails.
+ */
+const tunnelTimeoutMs = 25_000;
+const minLingerMs = 250;
+
+export type RoomLinksDependencies = {
+  readonly self: NodeId;
+  /** True if this page has no node, as in the projector view. */
+  readonly isObserver: boolean;
+  readonly scheduler: Pick<Scheduler, 'now' | 'after' | 'soon'>;
+  readonly mesh: Pick<Mesh, 'want' | 'release'>;
+  readonly document: Pick<RoomDocuments, 'version' | 'workingGroups' | 'groupOf'>;
+  readonly roster: Pick<Roster, 'linksOf'>;
+  readonly reachability: Reachability;
+  readonly topology: RoomTopology;
+  readonly tunnels: Pick<Tunnels, 'want' | 'release' | 'peers' | 'hasFailed'>;
+};
+
+/**
+ * Decides which of the present tabs this tab connects to:
+ *
+ * - its gossip neighbours, plus extra peers if it has too few;
+ * - the members of its group, or of the group that it has opened;
+ * - the host and co-hosts, if it is one of them, a projector page, its group's reporting member or waiting for a group;
+ * - the servers of its run, if it is a server itself, is the host or a co-host, or is sending them requests.
+ */
+export class RoomLinks {
+  readonly #context: RoomLinksDependencies;
+  readonly #overlay: LinkRequestSet;
+  readonly #extra: LinkRequestSet;
+  readonly #extraLinks = new ExtraLinkSelector();
+  readonly #servers: LinkRequestSet;
+  readonly #clientLinks: LinkRequestSet;
+  #runServers: readonly NodeId[] = [];
+  #needsServerLinks = false;
+  #isClient = false;
+  #clientServers: ReadonlySet<NodeId> = new Set();
+  #leader: NodeId | null = null;
+  #isReporting = false;
+  #wereGroupsWorking = false;
+  /** Callbacks that are waiting for a link, by tab. */
+  readonly #waiting = new Map<NodeId, Map<DoneCallback, { readonly allowsTunnel: boolean }>>();
+  #uses = 0;
+  #isUpdateScheduled = false;
+
+  constructor(context: RoomLinksDependencies) {
+    this.#context = context;
+    this.#overlay = new LinkRequestSet(context.mesh, 'room');
+    this.#extra = new LinkRequestSet(context.mesh, 'room/extra');
+    this.#servers = new LinkRequestSet(context.mesh, 'node/servers');
+    this.#clientLinks = new LinkRequestSet(context.tunnels, 'node/client');
+  }
+
+  /**
+   * Sets the nodes that are servers in this tab's run, or an empty list if there is no run. `needsLinks` is true
+   * if this tab needs a link to each of them, rather than a tunnel on demand.
+   */
+  setRunServers(servers: readonly NodeId[], needsLinks = servers.includes(this.#context.self)): void {
+    this.#runServers = servers;
+    this.#needsServerLinks = needsLinks;
+    if (servers.length === 0) this.#isClient = false;
+    this.update();
+  }
+
+  /** Connects to the run's servers until no run is active, because this tab is about to send them a request. */
+  ensureServerLinks(): void {
+    if (this.#isClient) return;
+    this.#isClient = true;
+    this.update();
+  }
+
+  /** Sets whether this tab reports for its group, and therefore needs links to the host and co-hosts. */
+  setReporting(isReporting: boolean): void {
+    if (this.#isReporting === isReporting) return;
+    this.#isReporting = isReporting;
+    this.update();
+  }
+
+  /** Recomputes presence and link requests. Call it when a link or record changes, and periodically. */
+  update(): void {
+    const { self, topology, reachability, roster, scheduler } = this.#context;
+    reachability.update();
+    const { peers: linked, present, reachable, tabCount } = reachability;
+    const areGroupsWorking = this.#context.document.workingGroups !== null;
+    if (this.#wereGroupsWorking && !areGroupsWorking) topology.reunite(present);
+    this.#wereGroupsWorking = areGroupsWorking;
+    const isUp = (peer: NodeId): boolean => linked.has(peer);
+    const countOf = (node: NodeId): number => roster.linksOf(node).length;
+    const now = scheduler.now();
+    const servers = new Set(this.#runServers.filter((node) => node !== self && present.has(node)));
+    const none: ReadonlySet<NodeId> = new Set();
+    const maxLingering = tabCount > lingerLimit.fromTabs ? lingerLimit.links : undefined;
+    const members = listGroupNodes(this.#context.document.version?.document) ?? [];
+    const required = [...this.#listTeachers(), ...members].filter(
+      (node) => node !== self && reachability.isPresent(node),
+    );
+    const neighbours = new Set([...topology.neighbours(present, reachable), ...required]);
+    this.#overlay.set(neighbours, isUp, now, maxLingering);
+    this.#extra.set(this.#extraLinks.choose({ present, linked, countOf, nowMs: now }), isUp, now);
+    this.#servers.set(this.#needsServerLinks ? servers : none, isUp, now);
+    this.#connectAsClient(this.#isClient && !this.#needsServerLinks ? servers : none);
+    this.#clientLinks.set(this.#clientServers, isUp, now);
+  }
+
+  /** Records the leader that a server has reported, to which a client connects first. */
+  setLeader(leader: NodeId): void {
+    if (leader === this.#leader) return;
+    this.#leader = leader;
+    this.updateSoon();
+  }
+
+  /**
+   * Updates `#clientServers`. In a large room, each tunnel after the leader's waits until the previous one has opened or
+   * failed. If a whole class opened all of them at once, the handshakes would time out behind one another.
+   */
+  #connectAsClient(servers: ReadonlySet<NodeId>): void {
+    const { reachability, tunnels } = this.#context;
+    const wanted = new Set([...servers].filter((id) => id === this.#leader || this.#clientServers.has(id)));
+    const isSettled = (id: NodeId): boolean =>
+      reachability.peers.has(id) || tunnels.peers.has(id) || tunnels.hasFailed(id);
+    for (const id of servers) if (!reachability.isLargeRoom || [...wanted].every(isSettled)) wanted.add(id);
+    this.#clientServers = wanted;
+  }
+
+  /**
+   * Returns the host and co-hosts if this tab needs direct links to them. A projector page does, so that no
+   * student can delay or alter what it shows.
+   */
+  #listTeachers(): readonly NodeId[] {
+    const { self, document, isObserver } = this.#context;
+    const signers = listSigners(document.version);
+    const needsGroup = document.workingGroups !== null && document.groupOf(self) === null;
+    return isObserver || needsGroup || this.#isReporting || signers.includes(self) ? signers : [];
+  }
+
+  /** Schedules one call to `update`, so that several changes in a row are batched. */
+  updateSoon(): void {
+    if (this.#isUpdateScheduled) return;
+    this.#isUpdateScheduled = true;
+    this.#context.scheduler.soon(() => {
+      this.#isUpdateScheduled = false;
+      this.update();
+    });
+  }
+
+  /**
+   * Calls `use` once there is a link to `node`, and holds the link until `use` completes. Calls `done` with
+   * its result, or with `unreachable`. If `allowsTunnel` is set, a tunnel can take the place of the link.
+   */
+  withLink(
+    node: NodeId,
+    use: (answered: DoneCallback) => void,
+    done: DoneCallback,
+    allowsTunnel = false,
+  ): void {
+    const { tunnels, reachability } = this.#context;
+    const mesh = allowsTunnel && !reachability.peers.has(node) ? tunnels : this.#context.mesh;
+    this.#uses += 1;
+    // Use a unique owner, so that the first command to finish does not release a link that others still need.
+    const owner = `command/${this.#uses}`;
+    mesh.want(node, owner);
+    const answered: DoneCallback = (error) => {
+      mesh.release(node, owner);
+      done(error);
+    };
+    if (reachability.peers.has(node) || (allowsTunnel && tunnels.peers.has(node))) use(answered);
+    else this.#whenLinked(node, allowsTunnel, (error) => (error === null ? use(answered) : answered(error)));
+  }
+
+  /** Runs the callbacks that were waiting for the link or tunnel to `peer`. */
+  linkUp(peer: NodeId): void {
+    for (const [go, { allowsTunnel }] of [...(this.#waiting.get(peer) ?? [])])
+      if (allowsTunnel || this.#context.reachability.peers.has(peer)) go(null);
+  }
+
+  #whenLinked(node: NodeId, allowsTunnel: boolean, done: DoneCallback): void {
+    const waiting = this.#waiting.get(node) ?? new Map<DoneCallback, { readonly allowsTunnel: boolean }>();
+    this.#waiting.set(node, waiting);
+    const go: DoneCallback = (error) => {
+      cancel();
+      waiting.delete(go);
+      if (waiting.size === 0) this.#waiting.delete(node);
+      done(error);
+    };
+    waiting.set(go, { allowsTunnel });
+    const timeoutMs =
+      allowsTunnel && this.#context.reachability.isLargeRoom ? tunnelTimeoutMs : linkTimeoutMs;
+    const cancel = this.#context.scheduler.after(timeoutMs, () =>
+      go(new QuorateError('unreachable', `Could not link to ${node}. If its tab is closed, open it again.`)),
+    );
+  }
+}
+
+/**
+ * The set of peer connections that one component has requested. A connection that is no longer wanted stays
+ * open for a while, until its replacements are up.
+ */
+class LinkRequestSet {
+  readonly #mesh: Pick<Mesh, 'want' | 'release'>;
+  readonly #owner: string;
+  /** For each held link, the time since which it has been unwanted, or null if it is still wanted. */
+  readonly #held = new Map<NodeId, number | null>();
+
+  constructor(mesh: Pick<Mesh, 'want' | 'release'>, owner: string) {
+    this.#mesh = mesh;
+    this.#owner = owner;
+  }
+
+  /**
+   * Replaces the set of wanted links. A link that is no longer wanted is released at once if it is not up,
+   * and otherwise after a delay. If more than `maxLingering` links are waiting, the oldest are released
+   * early.
+   */
+  set(
+    requested: ReadonlySet<NodeId>,
+    isUp: (peer: NodeId) => boolean,
+    nowMs: number,
+    maxLingering = Number.POSITIVE_INFINITY,
+  ): void {
+    for (const peer of requested) {
+      if (!this.#held.has(peer)) this.#mesh.want(peer, this.#owner);
+      this.#held.set(peer, null);
+    }
+    for (const [peer, sinceMs] of this.#held) {
+      if (requested.has(peer)) continue;
+      if (!isUp(peer)) this.#release(peer);
+      else if (sinceMs === null) this.#held.set(peer, nowMs);
+    }
+    this.#releaseExpired(isUp, nowMs, maxLingering);
+  }
+
+  #releaseExpired(isUp: (peer: NodeId) => boolean, nowMs: number, maxLingering: number): void {
+    const requested = [...this.#held].flatMap(([peer, sinceMs]) => (sinceMs === null ? [peer] : []));
+    // Keep the old links until at least half of the wanted ones are up.
+    if (2 * requested.filter(isUp).length < requested.length) return;
+    const lingering = [...this.#held].flatMap(([peer, sinceMs]) =>
+      sinceMs === null ? [] : { peer, sinceMs },
+    );
+    const surplus = lingering.toSorted((a, b) => b.sinceMs - a.sinceMs).slice(maxLingering);
+    // The last messages on a link that has only just become unwanted may still be queued.
+    for (const link of lingering)
+      if (nowMs - link.sinceMs >= (surplus.includes(link) ? minLingerMs : unusedLinkLingerMs))
+        this.#release(link.peer);
+  }
+
+  #release(peer: NodeId): void {
+    this.#held.delete(peer);
+    this.#mesh.release(peer, this.#owner);
+  }
+}

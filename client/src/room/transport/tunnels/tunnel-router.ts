@@ -1,0 +1,156 @@
+import { evictOldest, KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
+import type { Scheduler } from '../../../net/index.js';
+import type { Reachability } from '../../members/tabs/reachability.js';
+import { findRoute, maxTabs, type Roster } from '../../members/tabs/roster.js';
+import type { RoomDocuments } from '../../state/replication/room-documents.js';
+import type { ControlPlane } from '../control-plane/control-plane.js';
+import { type ControlMessage, maxRouteLength } from '../control-plane/messages.js';
+
+/**
+ * Rate limits on the packets received from one neighbour. They are high enough for a full room to open all
+ * its tunnels at once.
+ */
+const packetLimits = {
+  burst: 8_000,
+  perSecond: 4_000,
+  bytesBurst: 8 * 1024 * 1024,
+  bytesPerSecond: 2 * 1024 * 1024,
+} as const;
+/**
+ * Rate limits on the packets forwarded to one neighbour. They are half of the limits that the neighbour
+ * enforces, so that forwarding a flood neither saturates the link nor makes this tab exceed those limits.
+ */
+const forwardingLimits = {
+  burst: 4_000,
+  perSecond: 2_000,
+  bytesBurst: 4 * 1024 * 1024,
+  bytesPerSecond: 1024 * 1024,
+} as const;
+/** The share of `forwardingLimits` that the packets from one neighbour may use. */
+const forwardingShare = {
+  burst: 2_000,
+  perSecond: 1_000,
+  bytesBurst: 2 * 1024 * 1024,
+  bytesPerSecond: 512 * 1024,
+} as const;
+
+type RoutedPacket = Extract<ControlMessage, { type: 'tunnel' }>;
+
+export type TunnelRouterDependencies = {
+  readonly self: NodeId;
+  readonly scheduler: Pick<Scheduler, 'now'>;
+  readonly document: Pick<RoomDocuments, 'isRemoved'>;
+  readonly roster: Pick<Roster, 'linksOf'>;
+  readonly reachability: Pick<Reachability, 'peers' | 'isPresent' | 'isLargeRoom' | 'isPartial'>;
+  readonly controlPlane: Pick<ControlPlane, 'send' | 'refuse'>;
+  /** Returns the linked tabs that are responding. */
+  readonly neighbours: () => ReadonlySet<NodeId>;
+  /**
+   * Called for a packet that is addressed to this tab. Any tab can claim to be `from`, so replies take the
+   * packet's route only after `onAuthentic` is called.
+   */
+  readonly onPacket: (from: NodeId, packet: Uint8Array, onAuthentic: () => void) => void;
+};
+
+/**
+ * Carries packets between unlinked tabs by source routing, as in DSR (RFC 4728). Each packet lists its whole
+ * route, so forwarders keep no state. Any packet may be lost.
+ */
+export class TunnelRouter {
+  readonly #context: TunnelRouterDependencies;
+  readonly #budgets = new KeyedTokenBuckets(packetLimits);
+  readonly #forwardingBudgets = new KeyedTokenBuckets(forwardingLimits);
+  readonly #shares = new KeyedTokenBuckets(forwardingShare);
+  /** The current route to each peer, which starts with this tab. */
+  readonly #routes = new Map<NodeId, NodeId[]>();
+  /**
+   * For each destination, the intermediate tabs of the routes that have failed. New routes try to avoid them.
+   */
+  readonly #suspects = new Map<NodeId, ReadonlySet<NodeId>>();
+
+  constructor(context: TunnelRouterDependencies) {
+    this.#context = context;
+  }
+
+  send(to: NodeId, packet: Uint8Array<ArrayBuffer>): void {
+    if (!this.#context.reachability.isPresent(to)) return;
+    const known = this.#routes.get(to);
+    const route = known !== undefined && this.#canSendTo(known[1]) ? known : this.#chooseRoute(to);
+    if (route === null) return;
+    this.#setRoute(to, route);
+    this.#forward(route, packet);
+  }
+
+  /** Makes the next packet to a peer avoid the forwarders of the current route. */
+  reroute(to: NodeId): void {
+    const { reachability } = this.#context;
+    const forwarders =
+      this.#routes
+        .get(to)
+        ?.slice(1, -1)
+        .filter((node) => reachability.isPresent(node)) ?? [];
+    this.#routes.delete(to);
+    this.#suspects.set(to, new Set([...(this.#suspects.get(to) ?? []), ...forwarders].slice(-maxTabs)));
+    evictOldest(this.#suspects, maxTabs);
+  }
+
+  /** Delivers or forwards a packet from a neighbour. */
+  receive(from: NodeId, { route, packet }: RoutedPacket): void {
+    const { self, scheduler, controlPlane, reachability, onPacket } = this.#context;
+    const refuse = (code: string, message: string): void =>
+      controlPlane.refuse(from, { plane: 'control', code, message });
+    const [source, destination, at] = [route[0], route.at(-1), route.indexOf(self)];
+    if (source === undefined || destination === undefined || route[at - 1] !== from)
+      return refuse('malformed', 'the route does not include this link');
+    if (!this.#budgets.tryConsume(from, scheduler.now(), packet.length))
+      return refuse('too-often', 'too many tunnel packets from one tab');
+    if (destination === self) {
+      if (reachability.isPresent(source))
+        onPacket(source, packet, () => this.#setRoute(source, route.toReversed()));
+      return;
+    }
+    // A room that was large until recently is still partly linked.
+    if (!reachability.isLargeRoom && !reachability.isPartial) return;
+    // The source's copy of the links is a few seconds old, and does not show which tabs are asleep.
+    const repaired = this.#canSendTo(route[at + 1])
+      ? route
+      : this.#extend(route.slice(0, at + 1), destination);
+    const next = repaired?.[at + 1];
+    if (repaired === null || next === undefined) return;
+    if (!this.#shares.tryConsume(`${from} ${next}`, scheduler.now(), packet.length)) return;
+    if (this.#forwardingBudgets.tryConsume(next, scheduler.now(), packet.length))
+      this.#forward(repaired, packet);
+  }
+
+  #chooseRoute(to: NodeId): NodeId[] | null {
+    const start = [this.#context.self];
+    const route = this.#extend(start, to, this.#suspects.get(to));
+    return route === null && this.#suspects.delete(to) ? this.#extend(start, to) : route;
+  }
+
+  /**
+   * Extends the partial route `start`, which ends at this tab, to the destination. Returns null if there is
+   * no path.
+   */
+  #extend(start: readonly NodeId[], to: NodeId, suspects: Iterable<NodeId> = []): NodeId[] | null {
+    const { neighbours, roster, document } = this.#context;
+    const linksOf = (node: NodeId): NodeId[] => roster.linksOf(node).filter((id) => !document.isRemoved(id));
+    const rest = findRoute(to, neighbours(), linksOf, new Set([...start, ...suspects]));
+    return rest === null || start.length + rest.length > maxRouteLength ? null : [...start, ...rest];
+  }
+
+  #canSendTo(node: NodeId | undefined): boolean {
+    return node !== undefined && this.#context.neighbours().has(node);
+  }
+
+  #setRoute(to: NodeId, route: NodeId[]): void {
+    this.#routes.set(to, route);
+    evictOldest(this.#routes, maxTabs);
+  }
+
+  #forward(route: NodeId[], packet: RoutedPacket['packet']): void {
+    const { self, controlPlane } = this.#context;
+    const next = route[route.indexOf(self) + 1];
+    if (next !== undefined) controlPlane.send(next, { type: 'tunnel', route, packet });
+  }
+}

@@ -1,0 +1,96 @@
+import { type AnyProtocolManifest, parsePublicOptions } from '@quorate/protocols/core';
+import { QuorateError } from '../../../api/error.js';
+import { checkProtocolOptions, requireProtocol } from '../../../api/validation.js';
+import type { Room } from '../../room.js';
+import { requireGroup } from '../../state/changes/activity-checks.js';
+import type { RoomDocument, RunEntry } from '../../state/document/document.js';
+import { countSpares } from '../../state/document/spares.js';
+import { catchQuorateError, type DoneCallback } from '../../state/done-callback.js';
+import { listLinkedSpares, requestSpares } from '../spares/request-spares.js';
+import { chooseHolder, listExcluded, listPeople } from './table-voters.js';
+
+function generateRunId({ document, page }: Room, protocol: string): string {
+  const suffix = Math.floor(page.random() * 2 ** 32).toString(36);
+  return `${protocol}-${(document?.version ?? 0) + 1}-${suffix}`;
+}
+
+/** What a group's new run differs in from the assigned activity. */
+type RunChoice = Partial<Pick<RunEntry, 'protocol' | 'options' | 'turnover'>>;
+
+/**
+ * Replaces the run of this tab's group, by default with one of the assigned protocol. Every member is a voter, even an
+ * absent one. If they are too few to tolerate a fault, one of them adds spare nodes. Throws if `choice` is invalid.
+ *
+ * A run that nobody has requested passes `isStillDue`, because the group keeps working while the spares start.
+ */
+export function startGroupRun(
+  room: Room,
+  document: RoomDocument,
+  choice: RunChoice,
+  done: DoneCallback,
+  isStillDue?: () => boolean,
+): void {
+  requireGroup(document);
+  const activity = document.groupWork?.assignment?.activity;
+  if (activity?.kind !== 'protocol')
+    throw new QuorateError('unsupported', 'Restart a lab or a lesson with its own button.');
+  // A program always comes from the host's assignment.
+  const wanted = choice.protocol === undefined || choice.protocol === 'custom' ? activity : choice;
+  const protocol = requireProtocol(wanted.protocol);
+  const excluded = listExcluded(room);
+  // The first voter is PBFT's first primary, which should be up.
+  const people = listPeople(room).sort((a, b) => Number(room.isUp(b)) - Number(room.isUp(a)));
+  const holder = chooseHolder(room, people);
+  const count = countSpares(protocol.name, people.length);
+  const start = (): void => {
+    if (identifyRun(room.document) !== identifyRun(document))
+      return done(new QuorateError('conflict', 'Another member has just started a run.'));
+    if (isStillDue?.() === false) return done(null);
+    const voters = [...people, ...listLinkedSpares(room, holder, count)];
+    const run = catchQuorateError(() =>
+      buildNewRunEntry(room, room.document ?? document, protocol, { voters, options: wanted.options }),
+    );
+    if (run instanceof QuorateError) return done(run);
+    const entry = { ...run, excluded, ...(choice.turnover && { turnover: choice.turnover }) };
+    room.change({ kind: 'start', run: entry, replaces: document.runs.length > 0 }, done, {
+      isAutomatic: isStillDue !== undefined,
+    });
+  };
+  if (count === 0) return start();
+  requestSpares(room, holder, count, (error) => {
+    const isTooSmall = error?.code === 'no-spares' && people.length < protocol.voters.min;
+    if (isTooSmall || error?.code === 'unreachable') done(error);
+    else start();
+  });
+}
+
+function identifyRun(document: RoomDocument | null): string {
+  return [document?.groupWork?.assignment?.serial, document?.group?.number, document?.runs.at(-1)?.id].join();
+}
+
+/** Creates the record that describes a new run in the document. */
+export function buildNewRunEntry(
+  room: Room,
+  document: RoomDocument,
+  protocol: AnyProtocolManifest,
+  { voters, options }: Pick<RunEntry, 'voters' | 'options'>,
+): RunEntry {
+  const parsed = checkProtocolOptions(() => parsePublicOptions(protocol, options));
+  return {
+    id: generateRunId(room, protocol.name),
+    protocol: protocol.name,
+    voters,
+    servers: voters,
+    retired: [],
+    excluded: [],
+    options: parsed,
+    running: true,
+    speed: document.speed,
+    paused: false,
+    breakpoints: [],
+    stoppedAt: null,
+    faults: [],
+    revealed: [],
+    isAgreementViolated: false,
+  };
+}

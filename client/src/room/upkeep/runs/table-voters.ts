@@ -1,0 +1,42 @@
+import type { NodeId } from '@quorate/protocols/core';
+import type { Room } from '../../room.js';
+import type { RoomDocument } from '../../state/document/document.js';
+import { listSpares } from '../../state/document/spares.js';
+
+/* Who votes in a group's free cluster: every member, present or not, and as many spare nodes as those lack. */
+
+/** Returns whether a document is that of a group which experiments freely, outside a lab or a lesson. */
+export function isFreeCluster(document: RoomDocument | null): document is RoomDocument {
+  return document?.group !== undefined && document.groupWork?.assignment?.activity.kind === 'protocol';
+}
+
+/** Returns whether a member's page answers this one. The server's list alone also names a phone that has locked. */
+export function isAtTable(room: Room, node: NodeId): boolean {
+  return room.isResponding(node) && (node === room.self || room.reachability.peers.has(node));
+}
+
+/** Returns the members who have left, or without whom the group has continued, and who have not come back. */
+export function listExcluded(room: Room): NodeId[] {
+  const recorded = room.groupSync.excluded;
+  return (room.document?.group?.members ?? []).filter(
+    (node) => room.hasLeft(node) || (recorded.includes(node) && !isAtTable(room, node)),
+  );
+}
+
+/** Returns the members who should be voters. An absent one is a crashed voter. */
+export function listPeople(room: Room): NodeId[] {
+  const excluded = listExcluded(room);
+  return room.document?.group?.members.filter((node) => !excluded.includes(node)) ?? [];
+}
+
+/** Returns the people who are present and are not among `servers`, in a free cluster. */
+export function listNewcomers(room: Room, servers: readonly NodeId[]): NodeId[] {
+  if (!isFreeCluster(room.document)) return [];
+  return listPeople(room).filter((node) => !servers.includes(node) && isAtTable(room, node));
+}
+
+/** Chooses the person who runs new spares. Those of an earlier holder need not be registered again. */
+export function chooseHolder(room: Room, people: readonly NodeId[]): NodeId {
+  const present = people.filter((node) => room.isResponding(node));
+  return listSpares(room.document, present).at(-1)?.holder ?? present[0] ?? room.self;
+}

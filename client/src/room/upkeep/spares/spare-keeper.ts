@@ -1,0 +1,125 @@
+import type { NodeId } from '@quorate/protocols/core';
+import { Throttle } from '@quorate/runtime/util';
+import { isHostOrCoHost } from '@quorate/runtime/wire';
+import { QuorateError } from '../../../api/error.js';
+import type { Room } from '../../room.js';
+import { createPermissionDeniedError } from '../../state/changes/permissions.js';
+import { isUnusedSpare } from '../../state/document/document.js';
+import { listGroupNodes, listSpares, spareNames } from '../../state/document/spares.js';
+import { countReserveSpares, countSpareSlots, registerSpare, SpareRegistrar } from './registration.js';
+
+const checkEveryMs = 250;
+const retryMs = 2_000;
+
+/** Runs the spare nodes that this tab holds: those of the latest run, and those that were requested for the next. */
+export class SpareKeeper {
+  readonly #room: Room;
+  /** The function that stops each slot's spare. */
+  readonly #running = new Map<number, () => void>();
+  /** The slots whose spares were moved to other tabs. If such a tab closes, its node stays down until the next request. */
+  readonly #moved = new Set<number>();
+  /** The slots whose spares have run before. They have tickets, so they can start without a teacher. */
+  readonly #admitted = new Set<number>();
+  #request = { lastSlot: -1, occasion: '' };
+  #retryAtMs = 0;
+  #isStopped = false;
+
+  constructor(room: Room) {
+    this.#room = room;
+  }
+
+  start(): void {
+    const room = this.#room;
+    for (const { slot } of listSpares(room.document, [room.self])) this.#admitted.add(slot);
+    const registrar = new SpareRegistrar(room);
+    room.lazyCommands.executeSpareCommand = (from, command, done) =>
+      command.type === 'addSpare'
+        ? registrar.receive(from, command, done)
+        : done(this.#accept(from, command.lastSlot));
+    const updating = new Throttle(
+      () => this.#update(),
+      () => checkEveryMs,
+      room.page.scheduler,
+    );
+    const follow = (): void => {
+      const isHolder = this.#running.size > 0 || listSpares(room.document, [room.self]).length > 0;
+      if (isHolder || countReserveSpares(room) > 0) updating.request();
+    };
+    room.onChange(follow);
+    room.onStop(() => {
+      this.#isStopped = true;
+      this.#update();
+    });
+    follow();
+  }
+
+  #accept(from: NodeId, lastSlot: number): QuorateError | null {
+    const room = this.#room;
+    if (room.launchSpare === null)
+      return new QuorateError('unsupported', 'This page cannot hold spare nodes.');
+    const mayAsk =
+      isHostOrCoHost(room.admission.policy, from) || listGroupNodes(room.document)?.includes(from);
+    if (!mayAsk || lastSlot >= countSpareSlots(room, room.self)) return createPermissionDeniedError();
+    this.#request = { lastSlot, occasion: this.#occasion };
+    for (const slot of this.#moved) if (slot <= lastSlot && !this.#responds(slot)) this.#moved.delete(slot);
+    this.#update();
+    return null;
+  }
+
+  /** Changes with every activity, run and change of its servers, which ends a request. */
+  get #occasion(): string {
+    const { groupWork, runs } = this.#room.document ?? {};
+    const { id, servers, retired } = runs?.at(-1) ?? {};
+    return [groupWork?.assignment?.serial, id, servers?.length, retired?.length].join();
+  }
+
+  #findNode(slot: number): NodeId {
+    const { document, self } = this.#room;
+    return listSpares(document, [self]).find((spare) => spare.slot === slot)?.node ?? '';
+  }
+
+  #responds(slot: number): boolean {
+    return this.#room.isResponding(this.#findNode(slot));
+  }
+
+  #isNeeded(slot: number): boolean {
+    const { document, self } = this.#room;
+    if (this.#isStopped || document === null || slot >= countSpareSlots(this.#room, self)) return false;
+    if (!this.#admitted.has(slot) && slot < countReserveSpares(this.#room)) return true;
+    // A lesson's runs can differ in size.
+    if (document.lesson !== null && this.#running.has(slot)) return true;
+    const isRequested = slot <= this.#request.lastSlot && this.#request.occasion === this.#occasion;
+    const node = this.#findNode(slot);
+    return isRequested || (node !== '' && !isUnusedSpare(document, document.runs.at(-1) ?? null, node));
+  }
+
+  #update(): void {
+    for (const slot of spareNames.keys()) {
+      const stop = this.#running.get(slot);
+      if (this.#responds(slot)) this.#admitted.add(slot);
+      if (!this.#isNeeded(slot)) {
+        this.#running.delete(slot);
+        stop?.();
+      } else if (stop === undefined && !this.#moved.has(slot) && !this.#responds(slot)) this.#launch(slot);
+    }
+  }
+
+  #launch(slot: number): void {
+    const room = this.#room;
+    const { scheduler } = room.page;
+    if (room.launchSpare === null || scheduler.now() < this.#retryAtMs) return;
+    const stop = room.launchSpare({
+      slot,
+      register: (signer, done) => registerSpare(room, slot, signer, done),
+      onEnd: (error) => {
+        if (this.#running.get(slot) !== stop) return;
+        this.#running.delete(slot);
+        if (error.code === 'superseded') return void this.#moved.add(slot);
+        console.warn(`A spare node has stopped, and will be started again: ${error.message}`);
+        this.#retryAtMs = scheduler.now() + retryMs;
+        scheduler.after(retryMs + 1, () => this.#update());
+      },
+    });
+    this.#running.set(slot, stop);
+  }
+}
