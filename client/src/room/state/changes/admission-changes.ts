@@ -2,11 +2,10 @@ import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
 import { type AdmissionRules, isHostOrCoHost, signalingLimits } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
 import { getActiveRun, type RoomDocument, setSpeed } from '../document/document.js';
-import { startGenerations } from '../document/group-generation.js';
+import { revokeSeats } from '../document/group-generation.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import { findSpare, listSpares } from '../document/spares.js';
 import type { ChangeContext, ChangeOf, Reducers } from './changes.js';
-import { seat } from './group-changes.js';
 import { createPermissionDeniedError } from './permissions.js';
 
 const { maxMembers, maxFormerCoHosts } = signalingLimits;
@@ -94,12 +93,7 @@ export function removeMembers(
     );
   const { admission } = document;
   const removed = union(document.removed, [...listSpares(document, nodes).map(({ node }) => node), ...nodes]);
-  const groupWork =
-    document.groupWork &&
-    nodes.reduce(
-      (work, node) => seat(work, { node, group: null }),
-      startGenerations(document.groupWork, nodes),
-    );
+  const groupWork = document.groupWork && revokeSeats(document.groupWork, nodes);
   if (removed.length <= maxMembers)
     return { groupWork, removed, admission: { ...admission, listed: without(admission.listed, removed) } };
   // The new epoch keeps the forgotten members' tickets revoked. The active run must still discount its servers.

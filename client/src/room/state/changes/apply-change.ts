@@ -34,7 +34,7 @@ import { admissionReducers, unlistIdleSpares } from './admission-changes.js';
 import type { ChangeContext, ChangeOf, DocumentChange, DocumentChangeKind, Reducers } from './changes.js';
 import { groupReducers } from './group-changes.js';
 import { getPollIfRunActive, pollReducers } from './poll-changes.js';
-import { answerClaim, claimSeat, pruneSeats } from './seat-changes.js';
+import { pruneSeats, seatReducers } from './seat-changes.js';
 
 /** Maximum size of a new run of a built-in protocol. Its entry stays in the document after it has stopped. */
 const maxNewRunBytes = 4 * 1024;
@@ -142,8 +142,7 @@ const reducers: Reducers = {
   end: ({ runs }) => ({ ended: true, groupWork: null, runs: stopRuns(runs) }),
   appoint: () => ({}),
   reaffirm: () => ({}),
-  claimSeat,
-  answerClaim,
+  ...seatReducers,
   ...pollReducers,
   ...groupReducers,
   ...admissionReducers,

@@ -1,28 +1,19 @@
-import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
+import { nextCounterValue } from '@quorate/protocols/core';
 import { isHostOrCoHost } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
 import { initialProgress } from '../../../api/labs.js';
-import { findGroupOf, maxGroupMembers, moveToGroup } from '../../../api/seating.js';
-import type {
-  GroupAnswer,
-  GroupAssignment,
-  GroupLessonProgress,
-  GroupWork,
-  LabProgress,
-} from '../../../api/types.js';
+import { maxGroupMembers } from '../../../api/seating.js';
+import type { GroupAnswer, GroupAssignment, GroupLessonProgress, LabProgress } from '../../../api/types.js';
 import { type GroupState, type RoomDocument, stopRuns } from '../document/document.js';
-import { startGenerations } from '../document/group-generation.js';
-import { listMissingAnswers, maxFormerSeats, maxGroupAnswers } from '../document/group-work.js';
+import { listMissingAnswers, maxGroupAnswers } from '../document/group-work.js';
 import { listLostRounds } from '../document/lab.js';
 import { getPollQuestion, isPollAcceptingAnswers } from '../document/poll.js';
 import { requireGroup, requireGroupWork } from './activity-checks.js';
 import type { ChangeContext, ChangeOf, Reducers } from './changes.js';
+import { mergeSeating } from './seat-changes.js';
 
 /** The changes to the room's groups and to one group's progress. */
 export const groupReducers = {
-  setSeating: (_, { seating }) => ({ groupWork: seating && { ...seating, assignment: null } }),
-  seat: (document, { seats }) => ({ groupWork: seats.reduce(seat, requireGroupWork(document)) }),
-  join: (document, change) => ({ groupWork: join(requireGroupWork(document), change) }),
   assign,
   pauseGroups: (document, { paused }) => updateAssignment(document, { paused }),
   moveGroups(document, { round }) {
@@ -36,27 +27,6 @@ export const groupReducers = {
   callTeacher: (document, { isCalling }) => ({ group: { ...requireGroup(document), isCalling } }),
   answer: (document, change) => ({ group: recordAnswer(document, change) }),
 } satisfies Partial<Reducers>;
-
-type Seat = { readonly node: NodeId; readonly group: number | null };
-
-export function seat(work: GroupWork, { node, group }: Seat): GroupWork {
-  const groups = moveToGroup(work.groups, node, group);
-  if (groups.some(({ members }) => members.length > maxGroupMembers))
-    throw new QuorateError('group-full', `Group ${group} is full. Choose another.`);
-  const { assignment } = work;
-  const number = findGroupOf(work.groups, node)?.number;
-  if (assignment === null || number === undefined || group === null) return { ...work, groups };
-  const formerSeats = [...(assignment.formerSeats ?? []), { node, number }].slice(-maxFormerSeats);
-  return { ...work, groups, assignment: { ...assignment, formerSeats } };
-}
-
-function join(work: GroupWork, chosen: Seat): GroupWork {
-  // A member controls its group, so one who could switch could also disturb every other group.
-  const isWorking = work.assignment !== null && findGroupOf(work.groups, chosen.node) !== undefined;
-  if (work.seating === 'dealt' || isWorking)
-    throw new QuorateError('not-host', 'Ask the host to move you to another group.');
-  return seat(work, chosen);
-}
 
 function assign(
   document: RoomDocument,
@@ -145,19 +115,4 @@ function restoreActivity(
   if (activity.witnessed <= document.witnessed)
     throw new QuorateError('conflict', 'Another tab has restored the activity.');
   return { ...activity, groupWork: activity.groupWork && mergeSeating(activity.groupWork, document) };
-}
-
-function mergeSeating(restored: GroupWork, { groupWork, removed }: RoomDocument): GroupWork {
-  const revoked = removed.filter((node) => findGroupOf(restored.groups, node));
-  let work = revoked.reduce(
-    (rest, node) => seat(rest, { node, group: null }),
-    startGenerations(restored, revoked),
-  );
-  for (const { number, members } of groupWork?.groups ?? [])
-    for (const node of members) {
-      const size = work.groups.find((group) => group.number === number)?.members.length ?? 0;
-      if (!findGroupOf(work.groups, node) && size < maxGroupMembers)
-        work = seat(work, { node, group: number });
-    }
-  return work;
 }

@@ -2,18 +2,64 @@ import type { NodeId } from '@quorate/protocols/core';
 import { isHostOrCoHost, signalingLimits } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
 import type { GroupWork, SeatClaim } from '../../../api/groups.js';
-import { findGroupOf } from '../../../api/seating.js';
+import { findGroupOf, maxGroupMembers, moveToGroup } from '../../../api/seating.js';
 import type { RoomDocument } from '../document/document.js';
-import { maxSeatClaims } from '../document/group-work.js';
+import { revokeSeats } from '../document/group-generation.js';
+import { maxFormerSeats, maxSeatClaims } from '../document/group-work.js';
 import { maxReplacedKeys } from '../document/replaced-keys.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import { findSpare } from '../document/spares.js';
 import { requireGroupWork } from './activity-checks.js';
 import { removeMembers } from './admission-changes.js';
-import type { ChangeContext, ChangeOf } from './changes.js';
+import type { ChangeContext, ChangeOf, Reducers } from './changes.js';
+
+/** The changes to who sits where. */
+export const seatReducers = {
+  setSeating: (_, { seating }) => ({ groupWork: seating && { ...seating, assignment: null } }),
+  seat: (document, { seats }) => ({ groupWork: seats.reduce(seat, requireGroupWork(document)) }),
+  join: (document, change) => ({ groupWork: join(requireGroupWork(document), change) }),
+  claimSeat,
+  answerClaim,
+} satisfies Partial<Reducers>;
+
+type Seat = { readonly node: NodeId; readonly group: number | null };
+
+function seat(work: GroupWork, { node, group }: Seat): GroupWork {
+  const groups = moveToGroup(work.groups, node, group);
+  if (groups.some(({ members }) => members.length > maxGroupMembers))
+    throw new QuorateError('group-full', `Group ${group} is full. Choose another.`);
+  const { assignment } = work;
+  const number = findGroupOf(work.groups, node)?.number;
+  if (assignment === null || number === undefined || group === null) return { ...work, groups };
+  const formerSeats = [...(assignment.formerSeats ?? []), { node, number }].slice(-maxFormerSeats);
+  return { ...work, groups, assignment: { ...assignment, formerSeats } };
+}
+
+function join(work: GroupWork, chosen: Seat): GroupWork {
+  // A member controls its group, so one who could switch could also disturb every other group.
+  const isWorking = work.assignment !== null && findGroupOf(work.groups, chosen.node) !== undefined;
+  if (work.seating === 'dealt' || isWorking)
+    throw new QuorateError('not-host', 'Ask the host to move you to another group.');
+  return seat(work, chosen);
+}
+
+/** Returns a restored seating with the removals and the new seats of the current document. */
+export function mergeSeating(restored: GroupWork, { groupWork, removed }: RoomDocument): GroupWork {
+  let work = revokeSeats(
+    restored,
+    removed.filter((node) => findGroupOf(restored.groups, node)),
+  );
+  for (const { number, members } of groupWork?.groups ?? [])
+    for (const node of members) {
+      const size = work.groups.find((group) => group.number === number)?.members.length ?? 0;
+      if (!findGroupOf(work.groups, node) && size < maxGroupMembers)
+        work = seat(work, { node, group: number });
+    }
+  return work;
+}
 
 /** Records a claim in place of the tab's earlier one. */
-export function claimSeat(document: RoomDocument, { node, seat }: SeatClaim): Partial<RoomDocument> {
+function claimSeat(document: RoomDocument, { node, seat }: SeatClaim): Partial<RoomDocument> {
   const work = requireGroupWork(document);
   // The tab may have been seated while its request was in flight.
   if (seat === null && hasSeat(document, node)) return {};
@@ -24,7 +70,7 @@ export function claimSeat(document: RoomDocument, { node, seat }: SeatClaim): Pa
 }
 
 /** Declines a claim, or gives the seat to the claimant and revokes the absent key. It changes no run. */
-export function answerClaim(
+function answerClaim(
   document: RoomDocument,
   { claim: { node, seat }, isConfirmed, admitted, checkpoint }: ChangeOf<'answerClaim'>,
   { version, requester }: ChangeContext,

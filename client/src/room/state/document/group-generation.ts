@@ -1,7 +1,7 @@
 import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
 import { computeEncodedLength } from '@quorate/protocols/encoding';
 import { initialProgress } from '../../../api/labs.js';
-import { findGroupOf } from '../../../api/seating.js';
+import { findGroupOf, moveToGroup } from '../../../api/seating.js';
 import type { GroupAssignment, GroupWork } from '../../../api/types.js';
 import type { RoomDocument } from './document.js';
 import { type GroupDocument, type GroupDocumentVersion, lowestRank } from './group-document.js';
@@ -19,8 +19,14 @@ export function getGeneration({ generations }: GroupAssignment, group: number): 
   return generations?.find(({ number }) => number === group)?.generation ?? 0;
 }
 
+/** Frees the seats of removed tabs, and starts a new generation wherever they have worked. */
+export function revokeSeats(work: GroupWork, removed: readonly NodeId[]): GroupWork {
+  const groups = removed.reduce((rest, node) => moveToGroup(rest, node, null), work.groups);
+  return { ...startGenerations(work, removed), groups };
+}
+
 /** Starts a new generation in every group in which one of these tabs has worked. */
-export function startGenerations(work: GroupWork, removed: readonly NodeId[]): GroupWork {
+function startGenerations(work: GroupWork, removed: readonly NodeId[]): GroupWork {
   const { assignment, groups } = work;
   if (assignment === null) return work;
   const { generations = [], formerSeats = [] } = assignment;
