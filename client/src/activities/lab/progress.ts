@@ -58,6 +58,21 @@ export function isAwaitingPlayers(lab: Lab, progress: LabProgress): boolean {
   return goal !== undefined && (goal.check === undefined || goal.byHand !== undefined);
 }
 
+/** Returns the answer which records a member's choice during the current attempt. */
+export function createAttemptAnswer({ attemptId }: LabProgress, node: NodeId, choice: string): GroupAnswer {
+  return { node, question: 'attempt', choice: `${attemptId}/${choice}` };
+}
+
+/** Returns each member's latest choice during the current attempt. */
+export function getAttemptAnswers(
+  progress: LabProgress,
+  answers: readonly GroupAnswer[],
+): { readonly [node: NodeId]: string } {
+  const { question, choice: prefix } = createAttemptAnswer(progress, '', '');
+  const given = answers.filter((answer) => answer.question === question && answer.choice.startsWith(prefix));
+  return Object.fromEntries(given.map(({ node, choice }) => [node, choice.slice(prefix.length)]));
+}
+
 /** Returns the answer which records that a member has finished with the current goal or result. */
 export function createReadyAnswer({ attemptId, goal }: LabProgress, node: NodeId): GroupAnswer {
   return { node, question: 'ready', choice: `${attemptId}/${goal ?? ''}` };

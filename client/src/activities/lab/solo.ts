@@ -4,9 +4,10 @@ import { runInRealTime } from '../../cluster/real-time.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { createExampleNodes } from '../../workbench/setup/example-nodes.js';
 import type { SavedLab } from '../progress.js';
-import { LabDriver, type LabScheduler, type LabStore } from './driver.js';
+import { LabDriver, type LabScheduler } from './driver.js';
 import type { Lab } from './lab.js';
 import { initialProgress, openRound } from './progress.js';
+import type { LabStore } from './store.js';
 
 export type SoloOptions = {
   readonly round?: number;

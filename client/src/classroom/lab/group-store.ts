@@ -1,5 +1,5 @@
-import type { LabStore } from '../../activities/lab/driver.js';
 import { initialProgress } from '../../activities/lab/progress.js';
+import type { LabStore } from '../../activities/lab/store.js';
 import { isTabResponding } from '../../api/availability.js';
 import { QuorateError } from '../../api/error.js';
 import type { RoomInfo } from '../../api/types.js';
