@@ -96,6 +96,8 @@ test('three groups finish Break PBFT at their own pace while the teacher presses
   });
 
   const latecomer = await join('Uma');
+  await latecomer.page.getByRole('button', { name: /^Group 1/ }).click();
+  await teacher.getByRole('button', { name: 'Confirm' }).click();
   await seat(latecomer);
 
   const finishAfterStarterLeaves = async (): Promise<void> => {

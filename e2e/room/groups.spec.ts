@@ -123,6 +123,8 @@ test('students choose their table, and the projector follows the teacher to the 
   const latecomer = getItemOrThrow(await join(context, link, ['Lea']), 0);
   await expect(teacher.getByText('Not in a group yet: Lea')).toBeVisible();
   await press(latecomer, /^Group 5/);
+  await expect(latecomer.getByRole('heading')).toHaveText('Waiting for confirmation');
+  await press(getItemOrThrow(students, 0), 'Confirm');
   for (const page of students) await page.getByText('The term of the last entry').click();
   await expect(projector.locator('.group-row')).toContainText('3 of 4 answered');
 

@@ -25,8 +25,6 @@ export type GroupAssignment = {
   readonly move: { readonly serial: number; readonly round: number } | null;
   /** How often the removal of a member has restarted each group's document. The default is 0. */
   readonly generations?: readonly { readonly number: number; readonly generation: number }[];
-  /** The groups that tabs have most recently been moved out of. */
-  readonly formerSeats?: readonly { readonly node: string; readonly number: number }[];
   /** Where a group continues its lab if none of its members has the group's document any more. */
   readonly checkpoints?: readonly (Pick<
     LabProgress,
@@ -36,8 +34,11 @@ export type GroupAssignment = {
   })[];
 };
 
-/** A request of the tab `node` for the seat of the absent member `seat`, or for a new seat if that is null. */
-export type SeatClaim = { readonly node: string; readonly seat: string | null };
+/**
+ * A request of the tab `node` for the seat of the absent member `seat`, or for a new seat if that is null. Once the
+ * seating is fixed, a request for a new seat names its `group`.
+ */
+export type SeatClaim = { readonly node: string; readonly seat: string | null; readonly group?: number };
 
 export type Group = { readonly number: number; readonly members: readonly string[] };
 
@@ -54,6 +55,10 @@ export type GroupWork = Required<SeatingOptions> & {
   readonly size: number;
   /** The groups that have members, ordered by number. */
   readonly groups: readonly Group[];
+  /** True once these groups have started an activity. That fixes a class's seating until the groups are formed again. */
+  readonly hasStarted?: boolean;
+  /** The groups that each tab has left since the first start. */
+  readonly formerSeats?: readonly { readonly node: string; readonly numbers: readonly number[] }[];
   /** The unanswered claims, oldest first. */
   readonly claims?: readonly SeatClaim[];
   /** Null while the groups are in the lobby. */
@@ -163,20 +168,20 @@ export interface GroupsApi {
   /** Ends any group work and makes the room one cluster again. Host and co-hosts only. */
   merge(): Promise<void>;
   /**
-   * Puts a tab, by default this one, in a group. Students can choose their own group if the seating is by
-   * choice, but cannot change it once the groups have started. The host and co-hosts can move anyone.
+   * Puts a tab, by default this one, in a group. The host and co-hosts can move anyone. Until the groups first start,
+   * students choose their own group if the seating is by choice. After that, a student without a seat only makes a claim.
    */
   join(group: number, node?: string): Promise<void>;
   /** Asks for an absent member's seat, or with null for a new one. If this tab has a seat, null changes nothing. */
   claimSeat(seat: string | null): Promise<void>;
   /**
-   * Confirms or declines one of `GroupWork.claims`. The seat's tablemates may do so unless the room is locked.
-   * Confirming revokes the absent member's key, and does not make the claimant a voter in the current run.
+   * Confirms or declines one of `GroupWork.claims`. The members of the claimed group may do so unless the room is locked.
+   * Giving away an absent member's seat revokes that member's key, and does not make the claimant a voter in the current run.
    */
   answerClaim(claim: SeatClaim, isConfirmed: boolean): Promise<void>;
   /**
-   * Replaces whatever the room is doing with an activity for every group. Tabs without a group are given one, and
-   * every member who has not left the room keeps their seat. Host and co-hosts only.
+   * Replaces whatever the room is doing with an activity for every group. The first start gives a seat to every tab
+   * that has none, and later ones change no seat in a class. Host and co-hosts only.
    */
   start(activity: GroupActivity): Promise<void>;
   /** Ends the activity and returns every group to the lobby. Host and co-hosts only. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { completeSeating, dealToGroups, findGroupOf } from './seating.js';
+import { completeSeating } from './seating.js';
 
 const listStudents = (count: number): string[] => Array.from({ length: count }, (_, i) => `student ${i}`);
 const deal = (count: number, size: number) =>
@@ -29,13 +29,4 @@ test('moves neither an absent student nor one who sits alone', () => {
   const groups = ['abc', 'defx', 'g'].map((members, i) => ({ number: i + 1, members: [...members] }));
   const seated = completeSeating({ size: 4, groups }, [...'abcdefgh']);
   expect(seated.map(({ members }) => members.join(''))).toEqual(['abc', 'defx', 'gh']);
-});
-
-test.each([
-  ['the group that has lost members', 'gh', 2],
-  ['a group with a remaining member', 'defgh', 1],
-])('deals a latecomer to %s', (_, absent, number) => {
-  const groups = ['abc', 'efgh'].map((members, i) => ({ number: i + 1, members: [...members] }));
-  const dealt = dealToGroups({ size: 6, groups }, ['z'], (node) => !absent.includes(node));
-  expect(findGroupOf(dealt, 'z')?.number).toBe(number);
 });

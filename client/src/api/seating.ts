@@ -1,5 +1,5 @@
 import { maxVoters } from '@quorate/protocols/core';
-import type { Group, GroupWork } from './groups.js';
+import type { Group, GroupWork, SeatClaim } from './groups.js';
 
 /** Highest group number. A full room in groups of three fits. */
 export const maxGroups = 48;
@@ -19,6 +19,19 @@ export function formsStudyGroup(work: GroupWork | null | undefined): boolean {
   return work?.includesHost === true && work.groups.length <= 1;
 }
 
+/**
+ * Returns whether only a teacher or a confirmed claim can change who sits where. A member controls its group, so a
+ * student who could take any seat could disturb every group.
+ */
+export function isSeatingFixed(work: GroupWork): boolean {
+  return (work.hasStarted === true || work.assignment !== null) && !formsStudyGroup(work);
+}
+
+/** Returns the group whose members may answer a claim, if it has any. */
+export function findClaimedGroup(groups: readonly Group[], { seat, group }: SeatClaim): Group | undefined {
+  return seat === null ? groups.find(({ number }) => number === group) : findGroupOf(groups, seat);
+}
+
 /** Adds nodes to a study group until it is full. A second group would separate friends who share a table. */
 export function addToStudyGroup(groups: readonly Group[], nodes: readonly string[]): readonly Group[] {
   const { number = 1, members = [] } = groups[0] ?? {};
@@ -26,11 +39,6 @@ export function addToStudyGroup(groups: readonly Group[], nodes: readonly string
     .filter((node) => !members.includes(node))
     .slice(0, maxGroupMembers - members.length)
     .reduce((seated, node) => moveToGroup(seated, node, number), groups);
-}
-
-/** Returns the number of members beyond which nobody is dealt to a group. */
-export function getGroupCapacity(size: number): number {
-  return Math.max(size, usualSize.max);
 }
 
 /** Returns the groups with `node` in the group `number`, or in none if that is null. Omits empty groups. */
@@ -46,20 +54,11 @@ export function moveToGroup(groups: readonly Group[], node: string, number: numb
     .sort((a, b) => a.number - b.number);
 }
 
-/**
- * Adds each node to a group that has fewer than `size` members, or else to a new group. It chooses the group with the
- * fewest members present, but avoids one in which the node would be alone.
- */
-export function dealToGroups(
-  { size, groups }: Seating,
-  nodes: readonly string[],
-  isPresent: (node: string) => boolean = () => true,
-): readonly Group[] {
-  const rank = ({ members }: Group): number => members.filter(isPresent).length || maxGroupMembers;
+/** Adds each node to the smallest group that has fewer than `size` members, or else to a new group. */
+export function dealToGroups({ size, groups }: Seating, nodes: readonly string[]): readonly Group[] {
   return nodes.reduce((dealt, node) => {
-    const [smallest] = dealt
-      .filter(({ members }) => members.length < (dealt.length === maxGroups ? maxGroupMembers : size))
-      .sort((a, b) => rank(a) - rank(b));
+    const limit = dealt.length === maxGroups ? maxGroupMembers : size;
+    const smallest = sortBySize(dealt).find(({ members }) => members.length < limit);
     return moveToGroup(dealt, node, smallest?.number ?? findFreeNumber(dealt));
   }, groups);
 }
@@ -75,7 +74,7 @@ export function completeSeating({ size, groups }: Seating, students: readonly st
     ({ members }) => members.length < size && members.every((node) => unseated.includes(node)),
   );
   if (leftover === undefined) return dealt;
-  const capacity = getGroupCapacity(size);
+  const capacity = Math.max(size, usualSize.max);
   const others = dealt.filter((group) => group !== leftover);
   const space = others.reduce((sum, { members }) => sum + Math.max(0, capacity - members.length), 0);
   return leftover.members.length > space

@@ -5,6 +5,7 @@ import { type ClusterControl, requireControl } from '../../src/cluster/cluster.j
 import { createBidirectionalFaults, createClockFault } from '../../src/cluster/state/faults/node-faults.js';
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
 import { submitValue } from '../labs/virtual-players.js';
+import { pursueSeat } from '../simulated-room/groups.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { press } from './moves.js';
 import { type Network, network, type Page, type Table } from './table.js';
@@ -133,10 +134,8 @@ function takeSeat(table: Table, tab: VirtualTab, seat: NodeId | null): void {
     const confirmers = [...(teacher?.isOpen ? [teacher] : []), ...table.pages.map((page) => page.tab)];
     if (confirmers.length === 0) return;
     const confirmer = table.pick(confirmers);
-    const asked = confirmer.room.document?.groupWork?.claims?.find(({ node }) => node === tab.id);
-    table.act(() =>
-      asked?.seat ? confirmer.quorate.groups.answerClaim(asked, true) : tab.quorate.groups.claimSeat(seat),
-    );
+    const isFriend = teacher === undefined && seat === null;
+    table.act(() => (isFriend ? tab.quorate.groups.claimSeat(null) : pursueSeat(tab, confirmer, seat)));
   };
   clock.after(claimRetryMs, claim);
 }

@@ -30,7 +30,14 @@ export const roomMutants: readonly BaseMutant[] = [
   {
     name: 'switch-groups-at-work',
     description: 'A student cannot switch to another group once the groups have started.',
-    edits: [{ file: 'room/state/changes/group-changes', find: ' || isWorking)', replace: ')' }],
+    edits: [
+      {
+        file: 'room/state/changes/seat-changes',
+        find: 'const isFixed = isSeatingFixed(work);',
+        replace:
+          "if (work.seating === 'choice') return { groupWork: seat(work, { node, group }) };\nconst isFixed = isSeatingFixed(work);",
+      },
+    ],
     maxSeeds: 300,
     foundBy: ['groups-isolated'],
   },

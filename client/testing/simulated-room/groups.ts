@@ -61,6 +61,38 @@ export async function claimSeat(sim: SimulatedRoom, tab: VirtualTab, seat: strin
   return { node: tab.id, seat };
 }
 
+/** Makes an open tab without a seat ask for one in a working group. `confirmer` gives it that seat. */
+export async function seatLatecomer(
+  sim: SimulatedRoom,
+  tab: VirtualTab,
+  group: number,
+  confirmer = sim.host,
+): Promise<void> {
+  sim.advanceUntil(
+    () => tab.isOpen && tab.room.reachability.isPresent(sim.host.id) && tab.room.document !== null,
+  );
+  await sim.waitFor(tab.quorate.groups.join(group));
+  await sim.advanceWithPromises(1_000);
+  sim.advanceUntil(
+    () => confirmer.room.document?.groupWork?.claims?.some(({ node }) => node === tab.id) === true,
+  );
+  await sim.waitFor(confirmer.quorate.groups.answerClaim({ node: tab.id, seat: null, group }, true));
+}
+
+/**
+ * Takes the next step towards a seat in a class's first group, for a test that cannot wait: the tab asks for the seat,
+ * or `confirmer` confirms its claim.
+ */
+export function pursueSeat(
+  tab: VirtualTab,
+  confirmer: VirtualTab,
+  seat: string | null = null,
+): Promise<void> {
+  const claim = confirmer.room.document?.groupWork?.claims?.find(({ node }) => node === tab.id);
+  if (claim !== undefined) return confirmer.quorate.groups.answerClaim(claim, true);
+  return seat === null ? tab.quorate.groups.join(1) : tab.quorate.groups.claimSeat(seat);
+}
+
 /** Brings a student back in a browser that has stored nothing. `confirmer` gives them their seat. */
 export async function returnWithoutStorage(
   sim: SimulatedRoom,

@@ -7,6 +7,7 @@ import { yieldToEventLoop } from '../../src/browser/event-loop.js';
 import { findLab } from '../../src/course/curriculum.js';
 import { Students } from '../lab-fuzzer/students.js';
 import { Table, turnMs } from '../lab-fuzzer/table.js';
+import { pursueSeat } from '../simulated-room/groups.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { Ledger } from './ledger.js';
 
@@ -87,13 +88,14 @@ class Evening {
     await yieldToEventLoop();
   }
 
-  /** A class asks a newcomer whether an absent student's seat is theirs. Friends are never asked. */
+  /** In a class, a newcomer asks for a seat, and a teacher confirms. Friends are seated without that. */
   #answerSeatQuestions(): void {
     const { room, nowMs } = this.#table;
     if (room.teacher === undefined || nowMs % 3_000 >= turnMs) return;
+    const teacher = room.teachers.find(({ isOpen, isFrozen }) => isOpen && !isFrozen);
     for (const tab of room.students)
-      if (tab.isOpen && !tab.isFrozen && tab.quorate.status().group === null)
-        this.#table.act(() => tab.quorate.groups.claimSeat(null));
+      if (teacher && tab.isOpen && !tab.isFrozen && tab.quorate.status().group === null)
+        this.#table.act(() => pursueSeat(tab, teacher));
   }
 
   act(): void {

@@ -179,6 +179,9 @@ describe('a lab in a group', () => {
     withGroup(3, async (group, sim) => {
       const late = sim.tab(4).id;
       const first = await group.playRound(async () => {
+        sim.tab(4).open();
+        await group.until(() => sim.host.room.reachability.isKnown(late));
+        await sim.host.quorate.groups.join(1, late);
         await group.reopen(late);
         await solve(1)(group);
       });

@@ -45,11 +45,11 @@ export const leaveSetup: Action = {
   }),
 };
 
-export function joinGroup({ number, members }: Group): Action {
+export function joinGroup({ number, members }: Group, isClaimed: boolean): Action {
   const isOwn = ({ room }: Stores): boolean => getOwnGroup(room)?.number === number;
   return {
     label: () => groupText.value.name(number),
-    isPressed: isOwn,
+    isPressed: (stores) => isClaimed || isOwn(stores),
     disabledReason: (stores) =>
       members.length < maxGroupMembers || isOwn(stores) ? null : groupLobbyText.value.full,
     perform: controlRoom(({ groups }) => groups.join(number)),

@@ -28,12 +28,13 @@ export function listStudents({ includesHost }: GroupWork, room: RoomSignals | nu
   );
 }
 
-/** Returns the groups that a student can join. Before the start, they include empty ones. */
+/** Returns the groups that a student can join. While the groups work, only the last one is empty. */
 export function listTables(work: GroupWork, room: RoomSignals | null): readonly Group[] {
   const { groups, size, assignment } = work;
-  if (assignment !== null) return groups;
+  const next = (groups.at(-1)?.number ?? 0) + 1;
+  if (assignment !== null) return next > maxGroups ? groups : [...groups, { number: next, members: [] }];
   const needed = Math.ceil(listStudents(work, room).length / size);
-  const count = Math.max(minTables, needed + 1, (groups.at(-1)?.number ?? 0) + 1);
+  const count = Math.max(minTables, needed + 1, next);
   return Array.from(
     { length: Math.min(count, maxGroups) },
     (_, i) => groups.find(({ number }) => number === i + 1) ?? { number: i + 1, members: [] },

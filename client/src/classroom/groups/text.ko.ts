@@ -53,7 +53,8 @@ export const groupLobby: typeof groupLobbyText.value = {
   groups: '그룹',
   counts: (students, groups) => `학생 ${students}명, 그룹 ${groups}개`,
   noStudents: '들어온 학생이 여기에 표시됩니다.',
-  moveHint: '이름을 누르면 그룹을 옮길 수 있습니다. 그룹이 없는 학생은 시작할 때 배정됩니다.',
+  moveHint: '이름을 누르면 그룹을 옮길 수 있습니다.',
+  dealHint: '그룹이 없는 학생은 시작할 때 배정됩니다.',
   unseated: '미배정',
   offline: (name) => `${name} (오프라인)`,
   groupOf: (name) => `${name}의 그룹`,
@@ -76,6 +77,11 @@ export const seats: typeof seatsText.value = {
   askHost: '방이 잠겨 있습니다. 호스트에게 이 코드를 보여 주고 확인을 받으세요.',
   request: (name, code) =>
     `${name} 님이 다른 브라우저로 돌아왔나요? 그 화면에 ${code} 코드가 보일 때만 확인하세요.`,
+  askGroup: (group) => `그룹 ${group}의 학생이나 호스트에게 이 코드를 보여 주고 확인을 받으세요.`,
+  askForNewGroup: '새 그룹은 호스트만 만들 수 있습니다. 호스트에게 이 코드를 보여 주세요.',
+  chooseLate: '그룹 활동이 이미 시작되었습니다. 그 그룹의 학생이나 호스트가 확인하면 들어갈 수 있습니다.',
+  requestToJoin: (name, group, code) =>
+    `${name === null ? '한 학생이' : `${name} 님이`} 그룹 ${group}에 들어오려고 합니다. 그 화면에 ${code} 코드가 보일 때만 확인하세요.`,
   namesake: (newcomer, absent) =>
     `${newcomer} 님이 탭을 닫은 ${absent} 님과 같은 학생인가요? 확인하면 새 탭이 이전 탭을 대신합니다.`,
   confirm: '확인',

@@ -56,7 +56,8 @@ export const groupLobbyText = defineText('groupLobby', {
   counts: (students: number, groups: number) =>
     `${formatCount(students, 'student')}, ${formatCount(groups, 'group')}`,
   noStudents: 'Students appear here as they join.',
-  moveHint: 'Select a name to move that student. At the start, students without a group are given one.',
+  moveHint: 'Select a name to move that student.',
+  dealHint: 'At the start, students without a group are given one.',
   unseated: 'No group',
   offline: (name: string) => `${name} (offline)`,
   groupOf: (name: string) => `${name}’s group`,
@@ -79,6 +80,11 @@ export const seatsText = defineText('seats', {
   askHost: 'The room is locked, so ask the host to confirm. Show them this code:',
   request: (name: string, code: string) =>
     `Is ${name} back in another browser? Confirm only if their screen shows ${code}.`,
+  askGroup: (group: number) => `Ask someone in Group ${group}, or the host, to confirm. Show them this code:`,
+  askForNewGroup: 'Only the host can open a new group. Show them this code:',
+  chooseLate: 'The groups have already started. Someone in the group, or the host, will confirm your seat.',
+  requestToJoin: (name: string | null, group: number, code: string) =>
+    `${name ?? 'A student'} wants to join Group ${group}. Confirm only if their screen shows ${code}.`,
   namesake: (newcomer: string, absent: string) =>
     `Is ${newcomer} the same student as ${absent}, whose tab is closed? Confirm to replace that tab.`,
   confirm: 'Confirm',

@@ -1,5 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { listGroupTabs, raftActivity, startGroups } from '../../../testing/simulated-room/groups.js';
+import {
+  listGroupTabs,
+  raftActivity,
+  seatLatecomer,
+  startGroups,
+} from '../../../testing/simulated-room/groups.js';
 import { createSimulatedRoom, SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { maxGroupMembers } from '../../api/seating.js';
@@ -134,6 +139,7 @@ describe('in a class, the name of an absent member', () => {
     latecomer.open();
     const isMember = () => sim.host.room.info().groupWork?.groups[0]?.members.includes(latecomer.id) === true;
     for (const tab of table) tab.freeze();
+    await seatLatecomer(sim, latecomer, 1);
     sim.advanceUntil(isMember);
     latecomer.close();
     for (const tab of table) tab.thaw();

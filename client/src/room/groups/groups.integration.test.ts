@@ -1,5 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { listGroupTabs, raftActivity, startGroups } from '../../../testing/simulated-room/groups.js';
+import {
+  listGroupTabs,
+  raftActivity,
+  seatLatecomer,
+  startGroups,
+} from '../../../testing/simulated-room/groups.js';
 import { getTabByIndex as at, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
@@ -233,7 +238,7 @@ describe('the teacher', () => {
 });
 
 describe('seating', () => {
-  test('deals a latecomer to the smallest group, whose next run includes them', async () => {
+  test('seats a latecomer whom a member confirms, and the group’s next run includes them', async () => {
     const sim = createSimulatedRoom(9, 1, { isFast: true });
     const late = sim.tab(8);
     late.close();
@@ -242,6 +247,7 @@ describe('seating', () => {
     const [, two = []] = await startGroups(sim, 4);
     sim.advance(20_000);
     late.open();
+    await seatLatecomer(sim, late, 2, at(two, 0));
     sim.advanceUntil(() => late.room.run !== null, 3_000);
     await put(sim, late, 'pizza');
     await sim.waitFor(at(two, 0).quorate.groups.restart());

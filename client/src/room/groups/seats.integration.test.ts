@@ -4,6 +4,7 @@ import {
   listGroupTabs,
   raftActivity,
   returnWithoutStorage,
+  seatLatecomer,
   startGroups,
 } from '../../../testing/simulated-room/groups.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
@@ -267,7 +268,8 @@ describe('a claim', () => {
     await sim.waitFor(jun.quorate.groups.answerClaim(claim, false));
     expect(teacher.room().groupWork?.claims).toEqual([]);
     await sim.waitFor(newcomer.quorate.groups.claimSeat(null));
-    sim.advanceUntil(() => listGroupTabs(sim).flat().includes(newcomer));
+    await seatLatecomer(sim, newcomer, 1, jun);
+    expect(listGroupTabs(sim)[0]).toContain(newcomer);
     expect(firstSeat()).toBe(ada.id);
   });
 });

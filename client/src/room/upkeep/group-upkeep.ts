@@ -7,7 +7,7 @@ import {
   dealToGroups,
   findGroupOf,
   formsStudyGroup,
-  getGroupCapacity,
+  isSeatingFixed,
 } from '../../api/seating.js';
 import type { Room } from '../room.js';
 import type { DocumentChange } from '../state/changes/changes.js';
@@ -19,8 +19,8 @@ import { listPossibleSeats, listStudents } from './seat-claims.js';
 const checkEveryMs = 250;
 
 /**
- * Makes the changes for which nobody presses a button. The acting host deals arriving students to groups. If it
- * is a member itself, it also appoints its tablemates co-hosts, so that they can admit others without it.
+ * Makes the changes for which nobody presses a button. Until the seating is fixed, the acting host deals
+ * arriving students to groups. If it is a member itself, it also appoints its tablemates co-hosts, so that they can admit others without it.
  */
 export function maintainGroups(room: Room): void {
   const claims = new ClaimChecker(room);
@@ -58,30 +58,22 @@ function declineObsoleteClaim({ document, isActingHost, reachability }: Room): D
   const claim = document?.groupWork?.claims?.find(
     ({ seat }) => seat !== null && reachability.isConfirmed(seat) && !reachability.isLingering(seat),
   );
-  return isActingHost && claim?.seat
-    ? {
-        kind: 'answerClaim',
-        claim: { ...claim, seat: claim.seat },
-        isConfirmed: false,
-        admitted: [],
-        checkpoint: null,
-      }
+  return isActingHost && claim
+    ? { kind: 'answerClaim', claim, isConfirmed: false, admitted: [], checkpoint: null }
     : null;
 }
 
 function seatArrivals(room: Room): DocumentChange | null {
   const work = room.document?.groupWork;
-  if (work?.seating !== 'dealt' || !room.isActingHost) return null;
-  const present = listStudents(room, work);
+  if (work?.seating !== 'dealt' || isSeatingFixed(work) || !room.isActingHost) return null;
   const { tabs } = room.info();
-  const arrivals = present.filter(
+  const arrivals = listStudents(room, work).filter(
     (node) =>
       findGroupOf(work.groups, node) === undefined && listPossibleSeats(work, tabs, node).length === 0,
   );
-  const size = work.assignment === null ? work.size : getGroupCapacity(work.size);
   const groups = formsStudyGroup(work)
     ? addToStudyGroup(work.groups, arrivals)
-    : dealToGroups({ size, groups: work.groups }, arrivals, (member) => present.includes(member));
+    : dealToGroups(work, arrivals);
   const seats = arrivals.flatMap((node) => {
     const group = findGroupOf(groups, node)?.number;
     return group === undefined ? [] : { node, group };
@@ -152,10 +144,12 @@ class ClaimChecker {
   check(change: DocumentChange, by: NodeId): QuorateError | null {
     if (change.kind === 'answerClaim' && change.isConfirmed)
       return this.#checkAbsence(change.claim.seat) ?? this.#checkConfirmer(change.claim.seat, by);
-    if (change.kind !== 'claimSeat') return null;
-    return this.#room.info().tabs.some(({ id, watching }) => id === change.node && !watching)
-      ? this.#checkAbsence(change.seat)
-      : new QuorateError('watching', 'An observer cannot join a group.');
+    if (change.kind !== 'claimSeat' && change.kind !== 'join') return null;
+    const tab = this.#room.info().tabs.find(({ id }) => id === change.node);
+    // A student may choose a group before their record has arrived.
+    if (tab?.watching || (tab === undefined && change.kind === 'claimSeat'))
+      return new QuorateError('watching', 'An observer cannot join a group.');
+    return change.kind === 'join' ? null : this.#checkAbsence(change.seat);
   }
 
   #checkAbsence(seat: NodeId | null): QuorateError | null {

@@ -1,6 +1,8 @@
+import { isSeatingFixed } from '../../../api/seating.js';
 import type { GroupWork } from '../../../api/types.js';
+import { findClaim } from '../../../room/upkeep/seat-claims.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
-import { useRoom } from '../../../workbench/stores/index.js';
+import { useRoom, useStores } from '../../../workbench/stores/index.js';
 import { canManageRoom, getHostName, getOwnGroup } from '../../../workbench/stores/room.js';
 import { groupText } from '../../../workbench/stores/text.js';
 import { joiningText } from '../../home/text.js';
@@ -9,8 +11,8 @@ import { KeepScreenOnHint, LeaveButton } from '../../lobby/Lobby.js';
 import { lobbyText } from '../../lobby/text.js';
 import { formGroups, joinGroup } from '../actions.js';
 import { formatMemberNames, listTables } from '../members.js';
-import { PossibleSeats } from '../seats/Seats.js';
-import { groupLobbyText } from '../text.js';
+import { ClaimStatus, PossibleSeats } from '../seats/Seats.js';
+import { groupLobbyText, seatsText } from '../text.js';
 import { ActivityPanel } from './ActivityPanel.js';
 import { SeatingPanel } from './SeatingPanel.js';
 import '../../lobby/lobby.css';
@@ -43,16 +45,20 @@ export function GroupLobby({ work }: Props) {
 }
 
 function StudentLobby({ work }: Props) {
-  const room = useRoom();
+  const { room, roster } = useStores();
   const text = groupLobbyText.value;
   const own = getOwnGroup(room);
-  const canChoose = work.seating === 'choice';
+  const isFixed = isSeatingFixed(work) && !roster.self?.watching;
+  const canChoose = isFixed ? own === undefined : work.seating === 'choice';
+  const latest = findClaim(work, roster.self?.id ?? '');
+  const claim = latest?.group === undefined ? undefined : latest;
+  const hint = isFixed ? seatsText.value.chooseLate : text.chooseGroupHint;
   return (
     <main class="student-lobby">
       {own === undefined ? (
         <>
-          <h1>{canChoose ? text.chooseGroup : joiningText.value.joined}</h1>
-          <p class="muted">{canChoose ? text.chooseGroupHint : text.willBeSeated}</p>
+          <h1>{claim ? seatsText.value.waiting : canChoose ? text.chooseGroup : joiningText.value.joined}</h1>
+          <ClaimStatus work={work} claim={claim} hint={canChoose ? hint : text.willBeSeated} />
         </>
       ) : (
         <>
@@ -64,7 +70,7 @@ function StudentLobby({ work }: Props) {
       {canChoose && (
         <div class="table-choice">
           {listTables(work, room).map(({ number, members }) => (
-            <ActionButton key={number} action={joinGroup({ number, members })}>
+            <ActionButton key={number} action={joinGroup({ number, members }, claim?.group === number)}>
               <strong>{groupText.value.name(number)}</strong>{' '}
               <span>{members.length === 0 ? text.empty : formatMemberNames(room, members)}</span>
             </ActionButton>

@@ -1,4 +1,5 @@
 import { isTabResponding } from '../../../api/availability.js';
+import { isSeatingFixed } from '../../../api/seating.js';
 import type { GroupWork, TabInfo } from '../../../api/types.js';
 import { Menu } from '../../../ui/Menu.js';
 import { useRoom, useStores } from '../../../workbench/stores/index.js';
@@ -20,6 +21,7 @@ export function SeatingPanel({ work }: Props) {
   const text = groupLobbyText.value;
   const students = listStudents(work, room);
   const unseated = listUnseated(work, room);
+  const hint = isSeatingFixed(work) ? text.moveHint : `${text.moveHint} ${text.dealHint}`;
   return (
     <section class="panel seating" aria-label={text.groups}>
       <h2>{text.counts(students.length, work.groups.length)}</h2>
@@ -37,7 +39,7 @@ export function SeatingPanel({ work }: Props) {
       </ul>
       <footer class="buttons">
         <MembersButton />
-        {!work.includesHost && <p class="hint">{students.length === 0 ? text.noStudents : text.moveHint}</p>}
+        {!work.includesHost && <p class="hint">{students.length === 0 ? text.noStudents : hint}</p>}
       </footer>
     </section>
   );

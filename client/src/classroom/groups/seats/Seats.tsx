@@ -1,4 +1,4 @@
-import { findGroupOf, maxGroupMembers } from '../../../api/seating.js';
+import { findClaimedGroup, findGroupOf, isSeatingFixed, maxGroupMembers } from '../../../api/seating.js';
 import type { GroupWork, TabInfo } from '../../../api/types.js';
 import {
   findClaim,
@@ -11,7 +11,6 @@ import { type Stores, useStores } from '../../../workbench/stores/index.js';
 import {
   canManageRoom,
   getCurrentGroup,
-  getOwnGroup,
   getRoomInfo,
   getTabs,
   isStudyGroup,
@@ -23,7 +22,7 @@ import type { SeatClaim } from '../../../api/groups.js';
 import { Notice } from '../../../ui/Notice.js';
 import { LinkingPage } from '../../lobby/LinkingPage.js';
 import { LeaveButton } from '../../lobby/Lobby.js';
-import { getMemberName } from '../members.js';
+import { findTabName, getMemberName } from '../members.js';
 
 type Props = { readonly work: GroupWork };
 
@@ -46,27 +45,44 @@ export function isSeatInQuestion({ room, roster: { self } }: Stores, work: Group
   const isTeacher = canManageRoom(room) && !isStudyGroup(room) && self?.replacedBy === undefined;
   if (!self || self.watching || self.holder || isTeacher) return false;
   // While a class is sitting down, most tabs are new. The lobby lists the absent seats below the tables.
-  return work.seating === 'choice' && work.assignment === null
+  return work.seating === 'choice' && work.assignment === null && !isSeatingFixed(work)
     ? seemsToHaveSeat(work, getTabs(room), self.id)
     : listPossibleSeats(work, getTabs(room), self.id).length > 0;
 }
 
 /** The page on which a tab without a seat claims an absent student's, or asks for a new one. */
 export function SeatQuestion({ work }: Props) {
-  const { room, roster } = useStores();
+  const { roster } = useStores();
   const text = seatsText.value;
   const claim = findClaim(work, roster.self?.id ?? '');
-  const ask = getRoomInfo(room)?.locked ? text.askHost : text.askTablemate;
   return (
     <main class="student-lobby">
       <h1>{claim ? text.waiting : text.question}</h1>
-      <div role="status">
-        <p class="muted">{claim ? ask : text.intro}</p>
-        {claim && <p class="own-group-members mono">{formatClaimCode(claim.node)}</p>}
-      </div>
+      <ClaimStatus work={work} claim={claim} hint={text.intro} />
       <PossibleSeats work={work} />
       <ActionButton action={joinAsNew} />
     </main>
+  );
+}
+
+/** Says who can confirm this tab's claim, and shows its code. Without a claim, it shows `hint`. */
+export function ClaimStatus({
+  work,
+  claim,
+  hint,
+}: Props & { readonly claim: SeatClaim | undefined; readonly hint: string }) {
+  const { room } = useStores();
+  const text = seatsText.value;
+  const describe = (pending: SeatClaim): string => {
+    if (getRoomInfo(room)?.locked) return text.askHost;
+    if (pending.group === undefined) return text.askTablemate;
+    return findClaimedGroup(work.groups, pending) ? text.askGroup(pending.group) : text.askForNewGroup;
+  };
+  return (
+    <div role="status">
+      <p class="muted">{claim ? describe(claim) : hint}</p>
+      {claim && <p class="own-group-members mono">{formatClaimCode(claim.node)}</p>}
+    </div>
   );
 }
 
@@ -110,14 +126,23 @@ function answerClaim(claim: SeatClaim, isConfirmed: boolean): Action {
 export function ClaimPrompt() {
   const { room, roster } = useStores();
   const info = getRoomInfo(room);
-  const canAnswer = (seat: string): boolean =>
-    roster.tab(seat)?.presence !== 'here' &&
-    (canManageRoom(room) || (!info?.locked && getOwnGroup(room)?.members.includes(seat) === true));
-  const claim = info?.groupWork?.claims?.find(({ seat }) => seat !== null && canAnswer(seat));
-  if (!claim?.seat) return null;
+  const { groups = [], claims = [] } = info?.groupWork ?? {};
+  const isAtOwnTable = (claim: SeatClaim): boolean =>
+    findClaimedGroup(groups, claim)?.members.includes(roster.self?.id ?? '') === true;
+  const claim = claims.find(
+    (each) =>
+      (each.seat === null ? each.group !== undefined : roster.tab(each.seat)?.presence !== 'here') &&
+      (canManageRoom(room) || (!info?.locked && isAtOwnTable(each))),
+  );
+  if (claim === undefined) return null;
+  const [text, code] = [seatsText.value, formatClaimCode(claim.node)];
   return (
     <Notice key={claim.node} kind="request" onClose={null}>
-      <p>{seatsText.value.request(getMemberName(room, claim.seat), formatClaimCode(claim.node))}</p>
+      <p>
+        {claim.seat === null
+          ? text.requestToJoin(findTabName(room, claim.node) ?? null, claim.group ?? 0, code)
+          : text.request(getMemberName(room, claim.seat), code)}
+      </p>
       <div class="buttons">
         <ActionButton action={answerClaim(claim, true)} />
         <ActionButton action={answerClaim(claim, false)} />

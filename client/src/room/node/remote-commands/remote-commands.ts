@@ -276,9 +276,13 @@ export class RemoteCommands {
   }
 
   #refusal(by: NodeId, target: NodeId, action: NodeAction): QuorateError | null {
-    const { version } = this.#context.document;
+    const { document } = this.#context;
+    const { version, group } = document;
     // Any server may register its own collusion. `ByzantineController` checks the sender against the run.
     if (isByzantineCommand(action) && action.kind === 'collude') return null;
+    // A group's document gives no authority over a visitor's node, and its runs may name the nodes of other groups.
+    if (group !== null && by !== target && document.groupOf(target) !== group.key.number)
+      return new QuorateError('not-host', 'That node is not in this group.');
     // Only the host and co-hosts may submit commands as another node or make it Byzantine.
     const code =
       isByzantineCommand(action) || isStoreCommand(action)

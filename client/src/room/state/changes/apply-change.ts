@@ -34,7 +34,7 @@ import { admissionReducers, unlistIdleSpares } from './admission-changes.js';
 import type { ChangeContext, ChangeOf, DocumentChange, DocumentChangeKind, Reducers } from './changes.js';
 import { groupReducers } from './group-changes.js';
 import { getPollIfRunActive, pollReducers } from './poll-changes.js';
-import { pruneSeats, seatReducers } from './seat-changes.js';
+import { seatReducers, settleSeats } from './seat-changes.js';
 
 /** Maximum size of a new run of a built-in protocol. Its entry stays in the document after it has stopped. */
 const maxNewRunBytes = 4 * 1024;
@@ -68,7 +68,7 @@ export function applyDocumentChange(
     document: {
       ...document,
       ...fields,
-      ...pruneSeats(unlistIdleSpares({ ...document, ...fields }, coHosts)),
+      ...settleSeats(document, unlistIdleSpares({ ...document, ...fields }, coHosts)),
       poll: getPollIfRunActive({ runs, poll }),
       version: nextCounterValue(document.version),
       changedAtMs: Math.max(nowMs, document.changedAtMs),

@@ -137,13 +137,13 @@ export const DocumentChangeSchema = v.variant('kind', [
       v.maxLength(maxGroups * maxGroupMembers),
     ),
   }),
-  /** Records a student's own choice of a group. */
+  /** Records a student's own choice of a group, which is only a claim once the seating is fixed. */
   v.object({ kind: v.literal('join'), node: NodeIdSchema, group: GroupNumberSchema }),
   v.object({ kind: v.literal('claimSeat'), ...SeatClaimSchema.entries }),
   /** Confirms or declines a claim. A student's `checkpoint` is ignored, and their answer never starts an epoch. */
   v.object({
     kind: v.literal('answerClaim'),
-    claim: v.object({ node: NodeIdSchema, seat: NodeIdSchema }),
+    claim: SeatClaimSchema,
     isConfirmed: v.boolean(),
     admitted,
     checkpoint: v.nullable(LabCheckpointSchema),

@@ -2,7 +2,7 @@ import { nextCounterValue } from '@quorate/protocols/core';
 import { isHostOrCoHost } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
 import { initialProgress } from '../../../api/labs.js';
-import { maxGroupMembers } from '../../../api/seating.js';
+import { isSeatingFixed, maxGroupMembers } from '../../../api/seating.js';
 import type { GroupAnswer, GroupAssignment, GroupLessonProgress, LabProgress } from '../../../api/types.js';
 import { type GroupState, type RoomDocument, stopRuns } from '../document/document.js';
 import { listMissingAnswers, maxGroupAnswers } from '../document/group-work.js';
@@ -37,7 +37,7 @@ function assign(
   if (start === null) return { groupWork: { ...work, assignment: null } };
   const { serial, activity } = start;
   // A study group's member who is not a co-host may choose the activity, but not who sits where.
-  const { groups } = isHostOrCoHost(version.policy, requester) ? start : work;
+  const { groups } = isHostOrCoHost(version.policy, requester) && !isSeatingFixed(work) ? start : work;
   return {
     groupWork: { ...work, groups, assignment: { serial, activity, paused: false, move: null } },
     runs: stopRuns(document.runs),

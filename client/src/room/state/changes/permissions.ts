@@ -3,9 +3,10 @@ import { anyNodeWildcard, type FaultWithId } from '@quorate/runtime/faults';
 import { countHostAppointees } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
 import type { SeatClaim } from '../../../api/groups.js';
-import { findGroupOf } from '../../../api/seating.js';
+import { findClaimedGroup, findGroupOf } from '../../../api/seating.js';
 import type { QuorateErrorCode, StudentTask } from '../../../api/types.js';
 import { isPollAcceptingAnswers } from '../document/poll.js';
+import { mayRevokeKey } from '../document/replaced-keys.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import { findSpare, listGroupNodes } from '../document/spares.js';
 import type { DocumentChange, DocumentChangeKind } from './changes.js';
@@ -156,18 +157,13 @@ export function checkDocumentChangePermission(
   return role === 'host' || (role === 'co-host' && needed !== 'host') ? null : 'not-host';
 }
 
-/**
- * Each confirmed claim revokes a key. Students can revoke no more than this, so they can neither change keys for ever
- * nor start an epoch.
- */
-export const maxRemovedForTablemates = 192;
-
-function mayAnswerAsTablemate(version: RoomDocumentVersion, node: NodeId, { seat }: SeatClaim): boolean {
-  const { groupWork, admission, removed } = version.document;
-  if (groupWork === null || seat === null || seat === node) return false;
-  if (admission.locked || removed.length >= maxRemovedForTablemates) return false;
-  const isTeachersSeat = !groupWork.includesHost && getRoomRole(version, seat) !== 'student';
-  return !isTeachersSeat && findGroupOf(groupWork.groups, seat)?.members.includes(node) === true;
+function mayAnswerAsTablemate(version: RoomDocumentVersion, node: NodeId, claim: SeatClaim): boolean {
+  const { groupWork, admission } = version.document;
+  if (groupWork === null || admission.locked) return false;
+  if (!findClaimedGroup(groupWork.groups, claim)?.members.includes(node)) return false;
+  if (claim.seat === null) return true;
+  const isTeachersSeat = !groupWork.includesHost && getRoomRole(version, claim.seat) !== 'student';
+  return claim.seat !== node && !isTeachersSeat && mayRevokeKey(version.document, node);
 }
 
 /** If the co-host list allows it, a co-host can appoint others, and dismiss later ones that the host has not appointed. */

@@ -2,11 +2,11 @@ import type { NodeId } from '@quorate/protocols/core';
 import { isHostOrCoHost, signalingLimits } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
 import type { GroupWork, SeatClaim } from '../../../api/groups.js';
-import { findGroupOf, maxGroupMembers, moveToGroup } from '../../../api/seating.js';
+import { findGroupOf, isSeatingFixed, maxGroupMembers, moveToGroup } from '../../../api/seating.js';
 import type { RoomDocument } from '../document/document.js';
 import { revokeSeats } from '../document/group-generation.js';
-import { maxFormerSeats, maxSeatClaims } from '../document/group-work.js';
-import { maxReplacedKeys } from '../document/replaced-keys.js';
+import { maxSeatEntries } from '../document/group-work.js';
+import { getCurrentKey, maxReplacedKeys } from '../document/replaced-keys.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import { findSpare } from '../document/spares.js';
 import { requireGroupWork } from './activity-checks.js';
@@ -17,8 +17,8 @@ import type { ChangeContext, ChangeOf, Reducers } from './changes.js';
 export const seatReducers = {
   setSeating: (_, { seating }) => ({ groupWork: seating && { ...seating, assignment: null } }),
   seat: (document, { seats }) => ({ groupWork: seats.reduce(seat, requireGroupWork(document)) }),
-  join: (document, change) => ({ groupWork: join(requireGroupWork(document), change) }),
-  claimSeat,
+  join,
+  claimSeat: (document, { node, seat }) => addClaim(document, { node, seat }),
   answerClaim,
 } satisfies Partial<Reducers>;
 
@@ -28,27 +28,26 @@ function seat(work: GroupWork, { node, group }: Seat): GroupWork {
   const groups = moveToGroup(work.groups, node, group);
   if (groups.some(({ members }) => members.length > maxGroupMembers))
     throw new QuorateError('group-full', `Group ${group} is full. Choose another.`);
-  const { assignment } = work;
-  const number = findGroupOf(work.groups, node)?.number;
-  if (assignment === null || number === undefined || group === null) return { ...work, groups };
-  const formerSeats = [...(assignment.formerSeats ?? []), { node, number }].slice(-maxFormerSeats);
-  return { ...work, groups, assignment: { ...assignment, formerSeats } };
+  return { ...work, groups };
 }
 
-function join(work: GroupWork, chosen: Seat): GroupWork {
-  // A member controls its group, so one who could switch could also disturb every other group.
-  const isWorking = work.assignment !== null && findGroupOf(work.groups, chosen.node) !== undefined;
-  if (work.seating === 'dealt' || isWorking)
+function join(document: RoomDocument, { node, group }: ChangeOf<'join'>): Partial<RoomDocument> {
+  const work = requireGroupWork(document);
+  const isFixed = isSeatingFixed(work);
+  if (
+    isFixed
+      ? hasSeat(document, node)
+      : work.seating === 'dealt' || (work.assignment && hasSeat(document, node))
+  )
     throw new QuorateError('not-host', 'Ask the host to move you to another group.');
-  return seat(work, chosen);
+  // This also throws if a claim could not be confirmed, because the group is full.
+  const groupWork = seat(work, { node, group });
+  return isFixed ? addClaim(document, { node, seat: null, group }) : { groupWork };
 }
 
 /** Returns a restored seating with the removals and the new seats of the current document. */
 export function mergeSeating(restored: GroupWork, { groupWork, removed }: RoomDocument): GroupWork {
-  let work = revokeSeats(
-    restored,
-    removed.filter((node) => findGroupOf(restored.groups, node)),
-  );
+  let work = revokeSeats(restored, removed);
   for (const { number, members } of groupWork?.groups ?? [])
     for (const node of members) {
       const size = work.groups.find((group) => group.number === number)?.members.length ?? 0;
@@ -59,36 +58,48 @@ export function mergeSeating(restored: GroupWork, { groupWork, removed }: RoomDo
 }
 
 /** Records a claim in place of the tab's earlier one. */
-function claimSeat(document: RoomDocument, { node, seat }: SeatClaim): Partial<RoomDocument> {
+function addClaim(document: RoomDocument, claim: SeatClaim): Partial<RoomDocument> {
   const work = requireGroupWork(document);
   // The tab may have been seated while its request was in flight.
-  if (seat === null && hasSeat(document, node)) return {};
-  if (!isClaimValid(document, { node, seat }))
+  if (claim.seat === null && hasSeat(document, claim.node)) return {};
+  if (!isClaimValid(document, claim))
     throw new QuorateError('not-allowed', 'This tab has a seat already, or that seat is gone.');
-  const claims = [...listOtherClaims(work, node), { node, seat }].slice(-maxSeatClaims);
+  const claims = [...listOtherClaims(work, claim.node), claim].slice(-maxSeatEntries);
   return { groupWork: { ...work, claims } };
 }
 
-/** Declines a claim, or gives the seat to the claimant and revokes the absent key. It changes no run. */
+/** Declines a claim, or seats the claimant. If the seat was an absent key's, that key is revoked. It changes no run. */
 function answerClaim(
   document: RoomDocument,
-  { claim: { node, seat }, isConfirmed, admitted, checkpoint }: ChangeOf<'answerClaim'>,
+  { claim, isConfirmed, admitted, checkpoint }: ChangeOf<'answerClaim'>,
   { version, requester }: ChangeContext,
 ): Partial<RoomDocument> {
-  // Several tablemates may confirm at once.
-  if (isConfirmed && document.replaced.some((key) => key.node === seat && key.by === node)) return {};
+  const { node, seat: former } = claim;
   const work = document.groupWork;
-  if (work === null) return isConfirmed && seat !== null ? replaceStudent(version, seat, node, admitted) : {};
-  const group = findGroupOf(work.groups, seat);
-  if (group === undefined || !work.claims?.some((claim) => claim.node === node && claim.seat === seat))
+  // Several tablemates may confirm at once.
+  if (isConfirmed && isGranted(document, claim)) return {};
+  if (work === null)
+    return isConfirmed && former !== null ? replaceStudent(version, former, node, admitted) : {};
+  const group = former === null ? claim.group : findGroupOf(work.groups, former)?.number;
+  const isPending = work.claims?.some(
+    (each) => each.node === node && each.seat === former && each.group === claim.group,
+  );
+  if (group === undefined || !isPending)
     throw new QuorateError('conflict', 'That claim has been answered or withdrawn.');
   if (!isConfirmed) return { groupWork: { ...work, claims: listOtherClaims(work, node) } };
+  if (former === null) return { groupWork: seat(work, { node, group }) };
   const isTrusted = isHostOrCoHost(version.policy, requester);
-  const groupWork = isTrusted ? addCheckpoint(work, group.number, checkpoint) : work;
-  const next = replaceKey({ ...document, groupWork }, seat, node, requester);
+  const groupWork = isTrusted ? addCheckpoint(work, group, checkpoint) : work;
+  const next = replaceKey({ ...document, groupWork }, former, node, requester);
   // A co-host must be dismissed first. See `maintainGroups`.
-  if (isHostOrCoHost(version.policy, seat)) return next;
-  return { ...next, ...removeMembers({ ...version, document: next }, [seat], admitted) };
+  if (isHostOrCoHost(version.policy, former)) return next;
+  return { ...next, ...removeMembers({ ...version, document: next }, [former], admitted) };
+}
+
+function isGranted({ groupWork, replaced }: RoomDocument, { node, seat, group }: SeatClaim): boolean {
+  return seat === null
+    ? groupWork?.groups.some(({ number, members }) => number === group && members.includes(node)) === true
+    : replaced.some((key) => key.node === seat && key.by === node);
 }
 
 /** In a room without groups, a teacher can confirm that a new key is an absent student's. It needs no claim. */
@@ -108,8 +119,9 @@ function replaceStudent(
   return { ...next, ...removeMembers({ ...version, document: next }, [former], admitted) };
 }
 
-/** Drops the claims and the replaced keys that a change of the seating or a removal has made obsolete. */
-export function pruneSeats(
+/** Completes any change: records the seats that it has vacated, and drops obsolete claims and replaced keys. */
+export function settleSeats(
+  before: RoomDocument,
   document: RoomDocument,
 ): Pick<RoomDocument, 'groupWork' | 'replaced' | 'admission'> {
   const { groupWork: work, admission, removed } = document;
@@ -121,11 +133,31 @@ export function pruneSeats(
   const latest = replaced.slice(-signalingLimits.maxReplacedInPolicy).map(({ node }) => node);
   return {
     admission: latest.length > 0 || admission.replaced ? { ...admission, replaced: latest } : admission,
-    groupWork: work?.claims
-      ? { ...work, claims: work.claims.filter((claim) => isClaimValid(document, claim)) }
-      : work,
+    groupWork: work && {
+      ...work,
+      ...(work.claims && { claims: work.claims.filter((claim) => isClaimValid(document, claim)) }),
+      ...((work.hasStarted || work.assignment) && {
+        hasStarted: true,
+        formerSeats: listFormerSeats(before, document),
+      }),
+    },
     replaced,
   };
+}
+
+function listFormerSeats(
+  { groupWork: before }: RoomDocument,
+  document: RoomDocument,
+): Required<GroupWork>['formerSeats'] {
+  const { groups = [], formerSeats = [] } = document.groupWork ?? {};
+  const former = new Map(formerSeats.map(({ node, numbers }) => [node, numbers]));
+  for (const { number, members } of before?.hasStarted ? before.groups : [])
+    for (const node of members.map((member) => getCurrentKey(document, member)))
+      if (findGroupOf(groups, node)?.number !== number)
+        former.set(node, [...new Set(former.get(node)).add(number)]);
+  return [...former]
+    .flatMap(([node, numbers]) => (document.removed.includes(node) ? [] : { node, numbers }))
+    .slice(-maxSeatEntries);
 }
 
 /** Transfers a seat, with everything that the teacher has imposed on its student or would undo by removing them. */
@@ -136,7 +168,6 @@ function replaceKey(
   confirmedBy?: NodeId,
 ): RoomDocument {
   const { names, speedOverride, replaced, groupWork: work } = document;
-  const assignment = work?.assignment ?? null;
   const swap = (id: NodeId): NodeId => (id === former ? current : id);
   const swapNode = <Entry extends { node: NodeId }>(entry: Entry) => ({ ...entry, node: swap(entry.node) });
   return {
@@ -149,7 +180,7 @@ function replaceKey(
     groupWork: work && {
       ...work,
       groups: work.groups.map(({ number, members }) => ({ number, members: members.map(swap) })),
-      assignment: assignment && { ...assignment, formerSeats: assignment.formerSeats?.map(swapNode) ?? [] },
+      ...(work.formerSeats && { formerSeats: work.formerSeats.map(swapNode) }),
     },
   };
 }

@@ -27,12 +27,12 @@ export function revokeSeats(work: GroupWork, removed: readonly NodeId[]): GroupW
 
 /** Starts a new generation in every group in which one of these tabs has worked. */
 function startGenerations(work: GroupWork, removed: readonly NodeId[]): GroupWork {
-  const { assignment, groups } = work;
+  const { assignment, groups, formerSeats = [] } = work;
   if (assignment === null) return work;
-  const { generations = [], formerSeats = [] } = assignment;
+  const { generations = [] } = assignment;
   const affected = new Set([
     ...removed.flatMap((node) => findGroupOf(groups, node)?.number ?? []),
-    ...formerSeats.flatMap(({ node, number }) => (removed.includes(node) ? number : [])),
+    ...formerSeats.flatMap(({ node, numbers }) => (removed.includes(node) ? numbers : [])),
   ]);
   const started = [...affected].map((number) => ({
     number,

@@ -1,5 +1,5 @@
 import { CounterSchema } from '@quorate/protocols/core';
-import { NodeIdSchema } from '@quorate/runtime/wire';
+import { NodeIdSchema, signalingLimits } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { maxGroupMembers, maxGroups } from '../../../api/seating.js';
 import type { AnswerTally, GroupAnswer } from '../../../api/types.js';
@@ -8,8 +8,8 @@ import { WordingSchema } from './lesson.js';
 
 /** Maximum number of answers that a group keeps. The oldest is dropped first. */
 export const maxGroupAnswers = 16 * maxGroupMembers;
-export const maxFormerSeats = 32;
-export const maxSeatClaims = 64;
+/** Maximum number of claims, and of former seats. A key has one entry in each list, so it cannot displace another's. */
+export const maxSeatEntries = signalingLimits.maxMembers;
 
 const NameSchema = v.pipe(v.string(), v.maxLength(80));
 const countUpTo = (max: number) => v.pipe(CounterSchema, v.minValue(1), v.maxValue(max));
@@ -49,7 +49,15 @@ export const GroupActivitySchema = v.variant('kind', [
   v.object({ kind: v.literal('protocol'), protocol: NameSchema, options: v.optional(v.unknown()) }),
 ]);
 
-export const SeatClaimSchema = v.object({ node: NodeIdSchema, seat: v.nullable(NodeIdSchema) });
+export const SeatClaimSchema = v.object({
+  node: NodeIdSchema,
+  seat: v.nullable(NodeIdSchema),
+  group: v.exactOptional(GroupNumberSchema),
+});
+const FormerSeatsSchema = v.object({
+  node: NodeIdSchema,
+  numbers: v.pipe(v.array(GroupNumberSchema), v.maxLength(maxGroups), v.readonly()),
+});
 export const LabCheckpointSchema = v.pick(LabProgressSchema, [
   'revision',
   'round',
@@ -61,7 +69,9 @@ export const LabCheckpointSchema = v.pick(LabProgressSchema, [
 /** Validates a `GroupWork`. */
 export const GroupWorkSchema = v.object({
   ...SeatingSchema.entries,
-  claims: v.exactOptional(v.pipe(v.array(SeatClaimSchema), v.maxLength(maxSeatClaims), v.readonly())),
+  claims: v.exactOptional(v.pipe(v.array(SeatClaimSchema), v.maxLength(maxSeatEntries), v.readonly())),
+  hasStarted: v.exactOptional(v.boolean()),
+  formerSeats: v.exactOptional(v.pipe(v.array(FormerSeatsSchema), v.maxLength(maxSeatEntries), v.readonly())),
   assignment: v.nullable(
     v.object({
       serial: CounterSchema,
@@ -79,13 +89,6 @@ export const GroupWorkSchema = v.object({
         v.pipe(
           v.array(v.object({ ...LabCheckpointSchema.entries, number: GroupNumberSchema })),
           v.maxLength(maxGroups),
-          v.readonly(),
-        ),
-      ),
-      formerSeats: v.exactOptional(
-        v.pipe(
-          v.array(v.object({ node: NodeIdSchema, number: GroupNumberSchema })),
-          v.maxLength(maxFormerSeats),
           v.readonly(),
         ),
       ),

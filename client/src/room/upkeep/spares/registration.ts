@@ -4,7 +4,8 @@ import { QuorateError } from '../../../api/error.js';
 import { findGroupOf } from '../../../api/seating.js';
 import { FairTaskQueue } from '../../../net/mesh/fair-task-queue.js';
 import type { Room } from '../../room.js';
-import { createPermissionDeniedError, maxRemovedForTablemates } from '../../state/changes/permissions.js';
+import { createPermissionDeniedError } from '../../state/changes/permissions.js';
+import { mayRevokeKey } from '../../state/document/replaced-keys.js';
 import type { Signer } from '../../state/document/signed.js';
 import { filledClusterSize, findSpare, listSpares, spareNames } from '../../state/document/spares.js';
 import type { DoneCallback } from '../../state/done-callback.js';
@@ -107,10 +108,12 @@ export class SpareRegistrar {
   }
 
   #hasPlaceFor(holder: NodeId, slot: number): boolean {
-    const { spares = [], removed = [] } = this.#room.document ?? {};
+    const { document } = this.#room;
+    if (document === null) return false;
+    const { spares, removed } = document;
     const held = spares.filter((spare) => spare.holder === holder);
     // Replacing a spare revokes its key, and students must not fill the list of removed keys.
-    if (removed.length >= maxRemovedForTablemates && held.some((spare) => spare.slot === slot)) return false;
+    if (!mayRevokeKey(document, holder) && held.some((spare) => spare.slot === slot)) return false;
     return (
       held.length < maxKeysPerHolder &&
       spares.filter(({ node }) => !removed.includes(node)).length < maxSparesInRoom
