@@ -71,6 +71,11 @@ export type ManualStepRequest =
 /** One line of the operation history: an invocation or its completion. */
 export type OperationHistoryEvent = HistoryLine;
 
+export type CrashOptions = {
+  /** If true, a paused node first finishes its disk writes. This needs permission to control the run. */
+  readonly flush?: boolean;
+};
+
 /**
  * Options for `start`. `voters` defaults to the first nine present tabs, in the order in which they joined.
  */
@@ -233,7 +238,7 @@ export interface RunControlApi {
   readonly breakpoints: BreakpointsApi;
   readonly byzantine: ByzantineApi;
   /** Crashes a node, by default this tab's. The host and co-hosts can crash any node. */
-  crash(node?: string): Promise<void>;
+  crash(node?: string, options?: CrashOptions): Promise<void>;
   /** Restarts a crashed node from its disk, by default this tab's. */
   restart(node?: string): Promise<void>;
   /**

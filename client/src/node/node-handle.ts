@@ -129,7 +129,7 @@ export class NodeHandle {
     else this.#openCallbacks.push(done);
   }
 
-  /** Calls `done` once the worker has applied all earlier settings, or has crashed. */
+  /** Calls `done` once the worker has applied all earlier settings and, if paused, finished its writes, or has crashed. */
   sync(done: () => void): void {
     this.#call(
       this.#pendingSteps,

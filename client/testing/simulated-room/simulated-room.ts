@@ -27,6 +27,8 @@ export type SimulatedRoomOptions = Pick<
   readonly names?: readonly string[];
   /** Whether the network blocks WebRTC, so that the server relays every link. */
   readonly isRelayed?: boolean;
+  /** Returns the duration of a disk's next flush, in ms. */
+  readonly flushMs?: () => number;
 };
 
 /**
@@ -45,7 +47,7 @@ export class SimulatedRoom {
   constructor(
     tabs: number,
     seed: number,
-    { names: given = [], isRelayed = false, ...options }: SimulatedRoomOptions = {},
+    { names: given = [], isRelayed = false, flushMs, ...options }: SimulatedRoomOptions = {},
   ) {
     this.clock = new VirtualClock();
     const rng = seedRandom(seed, 'class');
@@ -68,7 +70,7 @@ export class SimulatedRoom {
       relay: this.relay,
       packetRelay: this.packetRelay,
       server: this.server,
-      disks: new VirtualDisks(() => 0.5 + 2 * random()),
+      disks: new VirtualDisks(flushMs ?? (() => 0.5 + 2 * random())),
       hostKey: getHostFingerprint(deriveNodeId(hostPublicKey)),
     };
     this.tabs = names.map((name) => new VirtualTab(name, this.#world));

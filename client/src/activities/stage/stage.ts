@@ -3,9 +3,9 @@ import { findManifest } from '@quorate/protocols/manifest';
 import type { Breakpoint, BreakpointEvent, HoldableEvent } from '@quorate/runtime';
 import type { FaultInput } from '@quorate/runtime/faults';
 import type { TraceEvent } from '@quorate/runtime/trace';
-import { isNodeUp, isTabResponding } from '../../api/availability.js';
+import { isKnownToBeDown, isNodeUp, isTabResponding } from '../../api/availability.js';
 import { QuorateError } from '../../api/error.js';
-import type { ClusterStatus, Command, NodeInfo, Scene, StartOptions } from '../../api/types.js';
+import type { ClusterStatus, Command, CrashOptions, NodeInfo, Scene, StartOptions } from '../../api/types.js';
 import { type Cluster, type ClusterControl, requireControl } from '../../cluster/cluster.js';
 import { createLinkCutFaults } from '../../cluster/state/faults/partition-faults.js';
 import { without } from './nodes.js';
@@ -44,8 +44,6 @@ export type Hold = {
 type ServerState = { readonly observation: Observation; readonly timers: readonly string[] | null };
 
 const pollIntervalMs = 10;
-/** Time after a pause for the writes in progress to reach the disk, so that a crash does not lose them. */
-const diskWriteMs = 10;
 /**
  * Ends an unattended script, such as a test's, after this much real time and this much cluster time in one wait.
  * A script that people wait for has the much shorter deadlines of `watchScript`.
@@ -326,28 +324,46 @@ export class Stage {
     return this.control((control, run) => control.speed.set(speed, run));
   }
 
-  /** Crashes nodes. A node whose tab has closed or does not respond counts as crashed. */
+  /**
+   * Crashes nodes. A paused node first finishes its writes. A silent tab may be a locked phone, whose node still has
+   * its memory, so the script waits until that tab responds or is known to have closed.
+   */
   async crash(...nodes: readonly NodeId[]): Promise<void> {
-    for (const node of without(nodes, ...this.excluded)) {
-      try {
-        if (!this.#hasTab(node, isTabResponding)) continue;
-        await this.control((control) => control.crash(node));
-        // An unread report of an earlier start would undo this.
-        this.#readTrace();
-        this.#crashedNodes.add(node);
-      } catch (error) {
-        if (!(error instanceof QuorateError && error.code === 'unreachable')) throw error;
-        await this.untilEach([node], () => !this.isUp(node));
-      }
+    for (const node of nodes)
+      while (!(await this.tryCrash(node, { flush: true })))
+        await this.untilEach(
+          [node],
+          () => this.#isKnownToBeDown(node) || this.#hasTab(node, isTabResponding),
+        );
+  }
+
+  /** Crashes a node if its tab responds. Resolves to whether the node is known to be down. */
+  protected async tryCrash(node: NodeId, options?: CrashOptions): Promise<boolean> {
+    if (this.excluded.includes(node)) return true;
+    if (!this.#hasTab(node, isTabResponding)) return this.#isKnownToBeDown(node);
+    try {
+      await this.control((control) => control.crash(node, options));
+    } catch (error) {
+      if (!(error instanceof QuorateError && error.code === 'unreachable')) throw error;
+      await this.untilEach([node], () => !this.isUp(node));
+      return this.#isKnownToBeDown(node);
     }
+    // An unread report of an earlier start would undo this.
+    this.#readTrace();
+    this.#crashedNodes.add(node);
+    return true;
   }
 
   /** Restarts nodes. If a node's tab is closed, waits until its user reopens it. */
   async restart(...nodes: readonly NodeId[]): Promise<void> {
     for (const node of nodes) {
-      await this.untilEach([node], () => this.#hasTab(node, isTabResponding));
+      await this.untilResponding(node);
       await this.control((control) => control.restart(node));
     }
+  }
+
+  protected untilResponding(node: NodeId): Promise<void> {
+    return this.untilEach([node], () => this.#hasTab(node, isTabResponding));
   }
 
   /** Fires a timer at a paused node, even if the timer is held. */
@@ -434,11 +450,17 @@ export class Stage {
       this.status.voters,
       (node) => !this.isUp(node) || this.#pausedNodes.has(node) || !this.status.paused,
     );
-    await this.sleep(diskWriteMs);
+    // A simulation's disks work only while its clock moves, and finish within this time.
+    if (this.cluster.hasSharedClock) await this.sleep(pollIntervalMs);
   }
 
   #hasTab(node: NodeId, condition: (tab: NodeInfo) => boolean): boolean {
     return this.cluster.nodes.value.some((tab) => tab.id === node && condition(tab));
+  }
+
+  /** A node that has been removed from the room has no tab, and cannot return. */
+  #isKnownToBeDown(node: NodeId): boolean {
+    return !this.#hasTab(node, (tab) => !isKnownToBeDown(tab));
   }
 
   #listSendHolds(): readonly string[] {

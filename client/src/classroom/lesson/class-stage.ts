@@ -5,7 +5,7 @@ import { Stage } from '../../activities/stage/stage.js';
 import { setUpSpeed } from '../../activities/stage/start.js';
 import { hasCrashed, isTabResponding } from '../../api/availability.js';
 import type { CrashedNode } from '../../api/lessons.js';
-import type { Command, StartOptions } from '../../api/types.js';
+import type { Command, CrashOptions, StartOptions } from '../../api/types.js';
 import { CommandAudit } from './command-audit.js';
 
 /**
@@ -66,7 +66,7 @@ export class ClassStage extends Stage {
     }
     const disturbed = [...new Set([...this.#crashedUnexpectedly, ...unresponsive])];
     if (disturbed.join() !== this.disturbedNodes.peek().join()) this.disturbedNodes.value = disturbed;
-    await this.crash(...reopened);
+    await this.#keepCrashed(reopened);
   }
 
   /** Lets these nodes run until their students close their tabs, and keeps them crashed from then on. */
@@ -144,25 +144,37 @@ export class ClassStage extends Stage {
     this.#hasStarted = true;
   }
 
-  override async crash(...nodes: readonly NodeId[]): Promise<void> {
-    this.stopSupervising(nodes);
-    for (const node of nodes) this.#crashed.add(node);
-    await super.crash(...nodes);
-    // The script may have restarted a node in the meantime.
-    for (const node of nodes) if (this.#expected.get(node) === 'either') this.#expected.set(node, 'down');
+  /** A class does not wait for a silent tab, which may have closed. If it returns, `supervise` or `restart` crashes it. */
+  override crash(...nodes: readonly NodeId[]): Promise<void> {
+    return this.#keepCrashed(nodes, { flush: true });
   }
 
-  override restart(...nodes: readonly NodeId[]): Promise<void> {
+  override async restart(...nodes: readonly NodeId[]): Promise<void> {
+    const ended = new Map(this.#endedIncarnations);
     for (const node of nodes) {
       this.#expected.delete(node);
       this.#crashed.delete(node);
       this.#endedIncarnations.delete(node);
     }
-    return super.restart(...nodes);
+    for (const node of nodes) {
+      await this.untilResponding(node);
+      // A phone that was only locked still runs the incarnation that should have ended.
+      if (ended.has(node) && this.isUp(node) && !this.#hasNewIncarnation(node, ended))
+        await super.crash(node);
+      await super.restart(node);
+    }
   }
 
-  #hasNewIncarnation(node: NodeId): boolean {
-    return (this.findIncarnation(node) ?? 0) > (this.#endedIncarnations.get(node) ?? maxCounter);
+  async #keepCrashed(nodes: readonly NodeId[], options?: CrashOptions): Promise<void> {
+    this.stopSupervising(nodes);
+    for (const node of nodes) this.#crashed.add(node);
+    for (const node of nodes) await this.tryCrash(node, options);
+    // The script may have restarted a node in the meantime.
+    for (const node of nodes) if (this.#expected.get(node) === 'either') this.#expected.set(node, 'down');
+  }
+
+  #hasNewIncarnation(node: NodeId, ended = this.#endedIncarnations): boolean {
+    return (this.findIncarnation(node) ?? 0) > (ended.get(node) ?? maxCounter);
   }
 
   #expectCommand(node: NodeId, request: Command | string): void {

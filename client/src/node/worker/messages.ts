@@ -71,7 +71,7 @@ export type ToWorkerMessage =
    */
   | { readonly type: 'membership'; readonly run: RunId; readonly membership: Membership }
   | { readonly type: 'breakpoints'; readonly run: RunId; readonly breakpoints: readonly BreakpointWithId[] }
-  /** Asks for a `stepped` reply, which shows that the worker has executed all earlier commands. */
+  /** Asks for a `stepped` reply, which shows that the worker has executed all earlier commands and, if paused, its writes. */
   | { readonly type: 'sync'; readonly id: number }
   | { readonly type: 'step'; readonly id: number; readonly run: RunId; readonly step: ManualStep }
   | { readonly type: 'peer'; readonly peer: NodeId; readonly up: boolean }

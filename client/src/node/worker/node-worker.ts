@@ -10,6 +10,7 @@ import {
   realTimeTraceOptions,
 } from '@quorate/runtime';
 import type { ByzantineSpec } from '@quorate/runtime/faults';
+import type { OpenedDisk } from '../disk/index.js';
 import type { NodeCrypto } from './crypto.js';
 import { EarlyFrames, NextRunFrames } from './early-frames.js';
 import { EndedRuns } from './ended-runs.js';
@@ -50,7 +51,7 @@ type PageCommand = Exclude<ToWorkerMessage, Open | Frame | LinkChange | { type: 
 type NodeState = {
   readonly registry: ProtocolRegistry;
   readonly runtime: Runtime;
-  readonly disk: Disk;
+  readonly disk: OpenedDisk['disk'];
   readonly ended: EndedRuns;
   readonly crypto: NodeCrypto;
   readonly trace: TraceReporter;
@@ -340,7 +341,7 @@ export class NodeWorker {
       case 'breakpoints':
         return runtime.setBreakpoints(message.run, message.breakpoints);
       case 'sync':
-        return post({ type: 'stepped', id: message.id, error: null });
+        return this.#whenFlushed(this.#node, () => post({ type: 'stepped', id: message.id, error: null }));
       case 'step': {
         const { id, run, step } = message;
         return post({ type: 'stepped', id, error: runtime.step(run, step) });
@@ -358,6 +359,14 @@ export class NodeWorker {
       case 'traceLive':
         return trace.setLive(message.isLive);
     }
+  }
+
+  /** Calls `done` once a paused node has no write in progress. A running node may never stop writing, so it does not wait. */
+  #whenFlushed(node: NodeState, done: () => void): void {
+    if (!node.runtime.paused) return done();
+    const { writes } = node.disk.stats();
+    // A disk completes its calls in order, and the completion of one write can cause another.
+    node.disk.list(() => (node.disk.stats().writes === writes ? done() : this.#whenFlushed(node, done)));
   }
 
   /** Deletes an ended run's data from disk. Otherwise it would be read again on every start. */

@@ -6,6 +6,7 @@ import { QuorateError, requestErrorMessages, toResultBytesOrError } from '../../
 import type { LessonView } from '../../api/lessons.js';
 import type {
   BreakpointsApi,
+  CrashOptions,
   LessonProgress,
   ManualStepRequest,
   QuorateErrorCode,
@@ -169,8 +170,9 @@ export class ClusterCommands {
     await this.#change({ kind: 'end' });
   }
 
-  async crash(node?: string): Promise<void> {
+  async crash(node?: string, options?: CrashOptions): Promise<void> {
     const room = this.#preconditions.requireRoom();
+    if (options?.flush) await sendNodeCommand(room, node ?? room.self, { kind: 'sync' });
     await sendNodeCommand(room, node ?? room.self, 'crash');
   }
 
