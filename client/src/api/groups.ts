@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import type { LabProgress } from './labs.js';
 import type { GroupLessonProgress, LessonWording } from './lessons.js';
 
@@ -75,23 +76,33 @@ export type AnswerTally = {
   readonly choices: readonly string[];
 };
 
-/** The group that a tab works in or, for a teacher, has opened. */
-export type CurrentGroup = Group & {
-  /** False if this tab has only opened the group. */
-  readonly own: boolean;
-  /**
-   * The member whose page does the group's automatic work, such as recording a verdict. It is the first member
-   * that responds, preferably in a visible tab, so it can change at any time. Null if there is none, or if
-   * this tab has yet to catch up with the group.
-   */
-  readonly actingMember: string | null;
-  readonly lab: LabProgress | null;
-  /** Null unless the activity is a lesson. */
-  readonly lesson: GroupLessonProgress | null;
-  readonly answers: readonly GroupAnswer[];
+/**
+ * The values that a group shares besides its activity. Any member, or a teacher who has opened the group, may set
+ * them. They last until the group's next activity. Every field is optional, and has a default below.
+ */
+export const GroupSettingsSchema = v.object({
   /** True from a member's call for the teacher until a member or a teacher ends it. */
-  readonly isCalling: boolean;
-};
+  isCalling: v.exactOptional(v.boolean()),
+});
+export type GroupSettings = Readonly<Required<v.InferOutput<typeof GroupSettingsSchema>>>;
+export const defaultGroupSettings: GroupSettings = { isCalling: false };
+
+/** The group that a tab works in or, for a teacher, has opened. */
+export type CurrentGroup = Group &
+  GroupSettings & {
+    /** False if this tab has only opened the group. */
+    readonly own: boolean;
+    /**
+     * The member whose page does the group's automatic work, such as recording a verdict. It is the first member
+     * that responds, preferably in a visible tab, so it can change at any time. Null if there is none, or if
+     * this tab has yet to catch up with the group.
+     */
+    readonly actingMember: string | null;
+    readonly lab: LabProgress | null;
+    /** Null unless the activity is a lesson. */
+    readonly lesson: GroupLessonProgress | null;
+    readonly answers: readonly GroupAnswer[];
+  };
 
 /** Whether a node is up and, if not, why: it was crashed, its tab is closed, or its tab does not respond. */
 export type NodeAvailability = 'up' | 'crashed' | 'closed' | 'silent';

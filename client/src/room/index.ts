@@ -1,6 +1,7 @@
 export { promisify } from './api/async-commands.js';
 export { createConsoleApi } from './api/console.js';
 export { Quorate } from './api/quorate.js';
+export { emptyStoredAnswers, StoredPollAnswersSchema } from './groups/polls/stored-answers.js';
 export { Admission, verifyPolicy } from './members/admission/admission.js';
 export { StoredMembersSchema } from './members/admission/admitted-members.js';
 export { chooseActingTabs } from './members/tabs/acting-tab.js';
@@ -24,10 +25,4 @@ export {
 } from './state/document/signed.js';
 export { countSpares, spareNames } from './state/document/spares.js';
 export { emptyStoredGroups, StoredGroupsSchema } from './state/replication/group-report.js';
-export {
-  emptyStoredAnswers,
-  emptyStoredRecovery,
-  type PersistedRoomState,
-  StoredPollAnswersSchema,
-  StoredRecoverySchema,
-} from './stored-state.js';
+export { emptyStoredRecovery, type PersistedRoomState, StoredRecoverySchema } from './stored-state.js';

@@ -59,17 +59,13 @@ export function createRoomComponents(options: RoomOptions) {
   const records = new SignedRecords(services);
   const antiEntropy = new AntiEntropy({ ...services, records });
   const trace = new TraceExchange({ ...services, room: code, verify, isHidden });
-  const tunnels = new Tunnels({ ...services, createTunnelMesh, trace });
+  const isOverdue = (node: NodeId): boolean => trace.isSummaryOverdue(node);
+  const tunnels = new Tunnels({ ...services, createTunnelMesh, isOverdue });
   const topology = new RoomTopology(self, code, controlPlane.overlay, maxFullMeshSize);
   const links = new RoomLinks({ ...services, isObserver: createNode === null, topology, tunnels });
   const groupSync = new GroupSync(services);
   const clocks = new PeerClocks(scheduler);
-  const proposals = new Proposals({
-    ...services,
-    groupSync,
-    clocks,
-    pingServer: options.pingServer,
-  });
+  const proposals = new Proposals({ ...services, groupSync, clocks, pingServer: options.pingServer });
   const groupReports = new GroupReports({ ...services, links, saver, groupSync, antiEntropy });
 
   // This tab's node, and the commands that act on nodes and polls.

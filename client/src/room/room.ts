@@ -19,7 +19,8 @@ import type { ByzantineController } from './node/byzantine/byzantine-controller.
 import type { TraceExchange } from './observation/trace/trace-exchange.js';
 import { createRoomComponents, type RoomComponents } from './room-components.js';
 import type { PageEnvironment, RoomEndReason, RoomOptions } from './room-options.js';
-import { type DocumentChange, isControl } from './state/changes/changes.js';
+import { isControl } from './state/changes/change-rules.js';
+import type { DocumentChange } from './state/changes/changes.js';
 import { checkControlPermission, getRoomRole, listSigners } from './state/changes/permissions.js';
 import {
   getActiveRun,
@@ -293,7 +294,7 @@ export class Room {
       );
       if (error !== null || (isShared && isControl(change))) return done(error);
       // No other tab may have a copy, so the change is durable only once it is on disk. `#adopt` reports a failed write.
-      saver.save(() => done(null));
+      saver.save({}, () => done(null));
     };
     commands.change(change, acknowledge, options);
   }

@@ -95,6 +95,24 @@ export const offlinePresses: Scenarios = {
     expect([result.state, describeActivity(student)]).toEqual(['refused', before]);
   },
 
+  'keeps a later call for the teacher when a phone that ended an earlier one offline returns': async (
+    seed,
+  ) => {
+    const { room, wait, shuffleStudents } = await seatAtCluster(seed, 'group');
+    const [unlucky, friend] = shuffleStudents();
+    await room.waitFor(friend.quorate.groups.callTeacher(true));
+    await wait(2_000);
+    room.disconnect(unlucky, 60_000);
+    const result = press(() => unlucky.quorate.groups.callTeacher(false));
+    for (const isCalling of [false, true]) {
+      await wait(15_000);
+      await room.waitFor(friend.quorate.groups.callTeacher(isCalling));
+    }
+    await wait(70_000);
+    expect(result.state).toBe('refused');
+    for (const { quorate } of room.students) expect(quorate.room().group?.isCalling).toBe(true);
+  },
+
   'ignores the commands to other nodes that a stall has delayed': async (seed) => {
     const { room, wait, pick, shuffleStudents } = await seatAtCluster(seed, 'friends');
     const [unlucky, friend, other] = shuffleStudents();

@@ -326,7 +326,7 @@ function listAttacks(
     { kind: 'answer', node: attacker.id, question: 'lunch', choice: 'tea' },
     { kind: 'join', node: attacker.id, group: key.number },
     { kind: 'join', node: victim.id, group: key.number + 1 },
-    { kind: 'callTeacher', isCalling: true },
+    { kind: 'setGroupSettings', settings: { isCalling: true } },
     { kind: 'setGroupLesson', lesson: { revision: 1, move: 0, step: 2, furthestStep: 2, view: null } },
     { kind: 'pauseGroups', paused: true },
     { kind: 'assign', start: null },

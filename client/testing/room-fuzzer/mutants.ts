@@ -66,9 +66,7 @@ export const roomMutants: readonly BaseMutant[] = [
   {
     name: 'co-hosts-appoint',
     description: 'Only the host appoints co-hosts.',
-    edits: [
-      { file: 'room/state/changes/permissions', find: "appoint: 'host'", replace: "appoint: 'co-host'" },
-    ],
+    edits: [{ file: 'room/state/changes/who-may', find: 'orIf(host, ', replace: 'orIf(signers, ' }],
     maxSeeds: 200,
     foundBy: ['rights'],
   },

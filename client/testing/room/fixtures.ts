@@ -3,6 +3,7 @@ import { equalBytes, type NodeId } from '@quorate/protocols/core';
 import { Listeners, type SignatureVerifier } from '../../src/net/index.js';
 import { deriveNodeId } from '../../src/node/index.js';
 import { PollAnswers, type PollAnswersDependencies } from '../../src/room/groups/polls/poll-answers.js';
+import { emptyStoredAnswers } from '../../src/room/groups/polls/stored-answers.js';
 import type { TabRecord } from '../../src/room/members/tabs/roster.js';
 import {
   encodeBroadcastStatement,
@@ -21,7 +22,6 @@ import {
 } from '../../src/room/state/document/sign-document.js';
 import type { RoomDocumentVersion, Signer } from '../../src/room/state/document/signed.js';
 import type { DoneCallback } from '../../src/room/state/done-callback.js';
-import { emptyStoredAnswers } from '../../src/room/stored-state.js';
 import type { ControlMessage, RoomBroadcast } from '../../src/room/transport/control-plane/messages.js';
 import { encodeBroadcast } from '../../src/room/transport/control-plane/room-broadcaster.js';
 import { createFakePublicKey, createFakeSignature, createFakeTicket } from '../net/virtual-identity.js';
@@ -185,12 +185,12 @@ export function createPollAnswers(
     reachability: { isPresent: () => true, isLargeRoom: false },
     presence: { own: { write: () => undefined, writeLazily: () => undefined } },
     saver: {
-      get secrets() {
+      get stored() {
         return secrets;
       },
-      saveSecrets: (changed, done) => {
+      save: (changed, done) => {
         secrets = { ...secrets, ...changed };
-        write(done);
+        write(done ?? (() => undefined));
       },
     },
   });

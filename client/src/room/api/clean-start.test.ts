@@ -158,6 +158,6 @@ test('a lone tab confirms a new run only once it is on disk', async () => {
   const writes = [...save.mock.calls];
   save.mockRestore();
   expect(confirm).not.toHaveBeenCalled();
-  for (const [done] of writes) done?.(null);
+  for (const [, done] of writes) done?.(null);
   await sim.waitFor(starting);
 });

@@ -148,15 +148,20 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
   }
 
   callTeacher(isCalling: boolean): Promise<void> {
-    return this.#change('callTeacher', { isCalling });
+    return this.#change('setGroupSettings', { settings: { isCalling } });
   }
 
   setLab(lab: LabProgress): Promise<void> {
     return this.#change('setLab', { lab });
   }
 
-  setLesson(lesson: GroupLessonProgress): Promise<void> {
-    return this.#change('setGroupLesson', { lesson });
+  async setLesson(lesson: GroupLessonProgress): Promise<void> {
+    try {
+      await this.#change('setGroupLesson', { lesson });
+    } catch (error) {
+      // Another member has taken the step first.
+      if (!(error instanceof QuorateError && error.code === 'conflict')) throw error;
+    }
   }
 
   answer(question: string, choice: string): Promise<void> {

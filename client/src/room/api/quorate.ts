@@ -16,7 +16,8 @@ import type {
 } from '../../api/types.js';
 import { ActiveRunObserver } from '../observation/monitor/observed-run.js';
 import type { Room } from '../room.js';
-import { checkDocumentChangePermission, createPermissionDeniedError } from '../state/changes/permissions.js';
+import { checkDocumentChangePermission } from '../state/changes/change-rules.js';
+import { createPermissionDeniedError } from '../state/changes/permissions.js';
 import { getCurrentKey, listDistrusted } from '../state/document/replaced-keys.js';
 import { findSpare, listSpares } from '../state/document/spares.js';
 import { readClusterStatus } from '../upkeep/runs/status.js';

@@ -1,10 +1,11 @@
 import { maxCounter, type NodeId } from '@quorate/protocols/core';
 import { Throttle } from '@quorate/runtime/util';
 import type { GroupInfo, GroupReport } from '../../api/types.js';
-import type { RoomSaver } from '../room-saver.js';
 import { listSigners } from '../state/changes/permissions.js';
 import type { GroupKey } from '../state/document/group-document.js';
 import { getGeneration } from '../state/document/group-generation.js';
+import type { StoredGroups } from '../state/replication/group-report.js';
+import type { Saver } from '../state/saver.js';
 import type { AntiEntropy } from '../transport/control-plane/anti-entropy.js';
 import type { RoomServices } from '../transport/control-plane/control-plane.js';
 import type { ControlMessage } from '../transport/control-plane/messages.js';
@@ -35,7 +36,7 @@ type Progress = Pick<Received, 'report' | 'witnessed'>;
 
 export type GroupReportsDependencies = RoomServices & {
   readonly links: Pick<RoomLinks, 'setReporting'>;
-  readonly saver: RoomSaver;
+  readonly saver: Saver<Pick<StoredGroups, 'reports'>>;
   readonly antiEntropy: Pick<AntiEntropy, 'sendRecords'>;
   readonly groupSync: Pick<GroupSync, 'isReporting'>;
 };
@@ -63,7 +64,7 @@ export class GroupReports {
   constructor(context: GroupReportsDependencies) {
     this.#context = context;
     const { saver, scheduler } = context;
-    for (const { key, report, witnessed, lostAtMs } of saver.reports) {
+    for (const { key, report, witnessed, lostAtMs } of saver.stored.reports) {
       const ageMs = lostAtMs === null ? 0 : Math.max(0, scheduler.dateMs() - lostAtMs);
       this.#received.set(key.number, { key, report, witnessed, atMs: scheduler.now() - ageMs, source: null });
     }
@@ -74,7 +75,7 @@ export class GroupReports {
       lostAtMs: source === null ? this.#toDateMs(atMs) : null,
     });
     this.#saving = new Throttle(
-      () => saver.saveReports([...this.#received.values()].map(toStored)),
+      () => saver.save({ reports: [...this.#received.values()].map(toStored) }),
       () => saveEveryMs,
       scheduler,
     );

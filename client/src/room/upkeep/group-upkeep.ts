@@ -10,8 +10,8 @@ import {
   isSeatingFixed,
 } from '../../api/seating.js';
 import type { Room } from '../room.js';
+import { checkDocumentChangePermission } from '../state/changes/change-rules.js';
 import type { DocumentChange } from '../state/changes/changes.js';
-import { checkDocumentChangePermission } from '../state/changes/permissions.js';
 import { getCurrentKey } from '../state/document/replaced-keys.js';
 import { maxCoHosts } from '../state/document/signed.js';
 import { listPossibleSeats, listStudents } from './seat-claims.js';

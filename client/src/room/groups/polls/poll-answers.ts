@@ -6,7 +6,6 @@ import type { OwnRecord } from '../../members/tabs/own-record.js';
 import type { Reachability } from '../../members/tabs/reachability.js';
 import { maxTabs, type Roster, type TabRecord } from '../../members/tabs/roster.js';
 import type { RemoteCommands } from '../../node/remote-commands/remote-commands.js';
-import type { RoomSaver } from '../../room-saver.js';
 import type { GroupState } from '../../state/document/document.js';
 import {
   checkChoice,
@@ -19,7 +18,8 @@ import {
 import { findSpare } from '../../state/document/spares.js';
 import { createFailureLogger, type DoneCallback } from '../../state/done-callback.js';
 import type { RoomDocuments } from '../../state/replication/room-documents.js';
-import { emptyStoredAnswers, type StoredPollAnswers } from '../../stored-state.js';
+import type { Saver } from '../../state/saver.js';
+import { emptyStoredAnswers, type StoredPollAnswers } from './stored-answers.js';
 
 /**
  * The errors after which an answer is resent. The tab that opened the poll replies `watching` until it has received the
@@ -36,7 +36,7 @@ export type PollAnswersDependencies = {
   readonly presence: {
     readonly own: Pick<OwnRecord, 'write' | 'writeLazily'>;
   };
-  readonly saver: Pick<RoomSaver, 'secrets' | 'saveSecrets'>;
+  readonly saver: Saver<{ readonly answers: StoredPollAnswers }>;
   readonly commands: Pick<RemoteCommands, 'change' | 'answer'>;
 };
 
@@ -69,7 +69,7 @@ export class PollAnswers {
   }
 
   get #stored(): StoredPollAnswers {
-    return this.#context.saver.secrets.answers;
+    return this.#context.saver.stored.answers;
   }
 
   /**
@@ -209,7 +209,7 @@ export class PollAnswers {
     if (!this.#put(from, answer.choice))
       return done(new QuorateError('room-full', `A poll accepts at most ${maxTabs} answers.`));
     // The sender stops resending once it is acknowledged, so a reload must not lose the answer after that.
-    this.#context.saver.saveSecrets({}, (error) => {
+    this.#context.saver.save({}, (error) => {
       reportSaveError(error);
       done(null);
     });
@@ -294,7 +294,7 @@ export class PollAnswers {
   }
 
   #save(stored: StoredPollAnswers, done: DoneCallback): void {
-    this.#context.saver.saveSecrets({ answers: stored }, done);
+    this.#context.saver.save({ answers: stored }, done);
     this.#context.changed.emit();
   }
 

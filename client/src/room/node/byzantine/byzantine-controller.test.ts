@@ -12,7 +12,6 @@ import { Listeners } from '../../../net/index.js';
 import { checkByzantinePermission } from '../../state/changes/permissions.js';
 import { findActiveRun, type RunEntry } from '../../state/document/document.js';
 import type { RoomDocumentVersion, Signer } from '../../state/document/signed.js';
-import { emptyStoredAnswers } from '../../stored-state.js';
 import { isByzantineCommand } from '../../transport/control-plane/remote-command.js';
 import { ByzantineController } from './byzantine-controller.js';
 import { type ByzantineRecords, emptyByzantineRecords } from './byzantine-records.js';
@@ -60,11 +59,11 @@ function openTab({ node: self }: Signer): void {
     new ByzantineController({
       self,
       saver: {
-        secrets: { byzantine: stored.get(self) ?? emptyByzantineRecords, answers: emptyStoredAnswers },
-        saveSecrets: ({ byzantine = emptyByzantineRecords }, done) => {
+        stored: { byzantine: stored.get(self) ?? emptyByzantineRecords },
+        save: ({ byzantine = emptyByzantineRecords } = {}, done) => {
           writes.push(nameOf(self));
           stored.set(self, structuredClone(byzantine));
-          done(null);
+          done?.(null);
         },
       },
       document: {

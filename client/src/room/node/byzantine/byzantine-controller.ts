@@ -11,16 +11,16 @@ import type { ByzantineNodeInfo } from '../../../api/types.js';
 import { FairTaskQueue, type Listeners } from '../../../net/index.js';
 import type { NodeSettings } from '../../../node/index.js';
 import type { Reachability } from '../../members/tabs/reachability.js';
-import type { RoomSaver } from '../../room-saver.js';
 import { checkByzantinePermission, checkLessonRules, isController } from '../../state/changes/permissions.js';
 import { createSecretRunError, isRunSecret } from '../../state/document/breakpoints.js';
 import { findActiveRun, type RoomDocument, type RunEntry } from '../../state/document/document.js';
 import { createFailureLogger, type DoneCallback } from '../../state/done-callback.js';
 import type { RoomDocuments } from '../../state/replication/room-documents.js';
+import type { Saver } from '../../state/saver.js';
 import type { ByzantineCommand } from '../../transport/control-plane/remote-command.js';
 import type { RemoteCommands } from '../remote-commands/remote-commands.js';
 import { ByzantineEndAnnouncer } from './byzantine-end-announcer.js';
-import { type ByzantineRecord, ByzantineRecordStore } from './byzantine-records.js';
+import { type ByzantineRecord, ByzantineRecordStore, type ByzantineRecords } from './byzantine-records.js';
 import {
   addByzantineStrategy,
   checkByzantineStrategy,
@@ -42,7 +42,7 @@ export type ByzantineControllerDependencies = {
   readonly changed: Listeners<[]>;
   readonly document: Pick<RoomDocuments, 'version'>;
   readonly reachability: Pick<Reachability, 'isPresent' | 'findActingTab'>;
-  readonly saver: Pick<RoomSaver, 'secrets' | 'saveSecrets'>;
+  readonly saver: Saver<{ readonly byzantine: ByzantineRecords }>;
   readonly commands: Pick<RemoteCommands, 'change' | 'sendToNode'>;
 };
 
@@ -69,10 +69,8 @@ export class ByzantineController {
   constructor(context: ByzantineControllerDependencies) {
     this.#context = context;
     const { saver } = context;
-    const stored = saver.secrets.byzantine;
-    this.#records = new ByzantineRecordStore(stored, (byzantine, done) =>
-      saver.saveSecrets({ byzantine }, done),
-    );
+    const stored = saver.stored.byzantine;
+    this.#records = new ByzantineRecordStore(stored, (byzantine, done) => saver.save({ byzantine }, done));
     this.#announcer = new ByzantineEndAnnouncer(context, this.#records);
     this.#collusion = new CollusionReporter({
       ...context,

@@ -13,7 +13,6 @@ import { Listeners } from '../../../net/index.js';
 import type { NodeHandle, NodeListener, NodeSettings } from '../../../node/index.js';
 import type { Admission } from '../../members/admission/admission.js';
 import type { TraceExchange } from '../../observation/trace/trace-exchange.js';
-import type { RoomSaver } from '../../room-saver.js';
 import type { DocumentChange } from '../../state/changes/changes.js';
 import { listControllers, listNodesWithControlPermission } from '../../state/changes/permissions.js';
 import {
@@ -34,6 +33,7 @@ import { listDistrusted } from '../../state/document/replaced-keys.js';
 import type { RoomDocumentVersion } from '../../state/document/signed.js';
 import { listGroupNodes } from '../../state/document/spares.js';
 import type { DoneCallback } from '../../state/done-callback.js';
+import type { Saver } from '../../state/saver.js';
 import type { RoomServices } from '../../transport/control-plane/control-plane.js';
 import type { RoomLinks } from '../../transport/links/room-links.js';
 import type { Tunnels } from '../../transport/tunnels/tunnels.js';
@@ -56,7 +56,7 @@ export type DataPlaneDependencies = RoomServices & {
   /** Starts this tab's node worker. Null if the page only observes. */
   readonly createNode: ((listener: NodeListener) => NodeHandle) | null;
   readonly admission: Admission;
-  readonly saver: Pick<RoomSaver, 'keptRuns' | 'save'>;
+  readonly saver: Saver<{ readonly keptRuns: readonly string[] }>;
   readonly trace: TraceExchange;
   readonly tunnels: Tunnels;
   readonly links: RoomLinks;
@@ -158,11 +158,10 @@ export class DataPlane {
 
   #endRuns(version: RoomDocumentVersion, active: RunId | null): void {
     const { saver } = this.#context;
-    const { kept, ended } = selectRunsToEnd(saver.keptRuns, version, active);
+    const { kept, ended } = selectRunsToEnd(saver.stored.keptRuns, version, active);
     for (const id of ended) this.nodeHandle?.settings.endRun(id);
-    if (kept.join() === saver.keptRuns.join()) return;
-    saver.keptRuns = kept;
-    saver.save();
+    if (kept.join() === saver.stored.keptRuns.join()) return;
+    saver.save({ keptRuns: kept });
   }
 
   /** Restarts this tab's node if it has crashed. */

@@ -4,19 +4,21 @@ import { QuorateError, stepErrorMessages, toResultBytesOrError } from '../../../
 import type { CodeOffer } from '../../../api/types.js';
 import { Listeners, type Mesh, type Scheduler, type SendOutcome } from '../../../net/index.js';
 import type { RequestOutcome } from '../../../node/index.js';
-import type { GroupSync } from '../../groups/group-sync.js';
 import type { Reachability } from '../../members/tabs/reachability.js';
 import { maxTabs, type Roster } from '../../members/tabs/roster.js';
-import { type DocumentChange, isControl } from '../../state/changes/changes.js';
+import {
+  checkDocumentChangePermission,
+  isActivityChange,
+  isControl,
+} from '../../state/changes/change-rules.js';
+import type { DocumentChange } from '../../state/changes/changes.js';
 import {
   checkByzantinePermission,
   checkControlPermission,
   checkCrashOrRestartPermission,
-  checkDocumentChangePermission,
   checkLessonRules,
   createPermissionDeniedError,
   getRoomRole,
-  isActivityChange,
   listSigners,
 } from '../../state/changes/permissions.js';
 import { createSecretRunError, isRunSecret } from '../../state/document/breakpoints.js';
@@ -65,7 +67,7 @@ export type RemoteCommandsDependencies = {
   readonly roster: Pick<Roster, 'get'>;
   readonly tunnels: Pick<Tunnels, 'send'>;
   readonly links: Pick<RoomLinks, 'withLink' | 'ensureServerLinks'>;
-  readonly groupSync: Pick<GroupSync, 'sendDocument'>;
+  readonly groupSync: { sendDocument(peer: NodeId): void };
   readonly dataPlane: Pick<DataPlane, 'nodeHandle' | 'restartNode'>;
 };
 

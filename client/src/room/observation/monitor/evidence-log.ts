@@ -17,6 +17,7 @@ import type { TraceEvent } from '@quorate/runtime/trace';
 import { deriveNodeId } from '@quorate/runtime/wire';
 import type { EquivocationEvidence, SignedStatement } from '../../../api/evidence.js';
 import type { SignatureVerifier } from '../../../net/index.js';
+import { maxEvidencePerMessage } from '../../transport/control-plane/messages.js';
 
 type EvidenceEvent = Extract<TraceEvent, { type: 'evidence' }>;
 /**
@@ -30,8 +31,6 @@ type PendingEvidence = { readonly event: EvidenceEvent; readonly by: NodeId };
  */
 const maxEntriesPerSender = 8;
 const maxEntries = 128;
-/** Maximum number of proofs of equivocation sent to a newly connected tab. The newest are sent. */
-export const maxEvidencePerMessage = 32;
 /** Maximum number of runs whose proven Byzantine nodes are remembered. The newest are kept. */
 const maxRuns = 64;
 /** Maximum number of unverified pieces of evidence that are queued from one tab. */

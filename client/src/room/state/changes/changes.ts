@@ -3,8 +3,8 @@ import { maxBreakpoints, pauseTriggers } from '@quorate/runtime';
 import { byzantineSpecSchema, maxFaults } from '@quorate/runtime/faults';
 import { AdmissionRulesSchema, DisplayNameSchema, NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
-import { identifyProgress, initialProgress } from '../../../api/labs.js';
-import { findGroupOf, maxGroupMembers, maxGroups } from '../../../api/seating.js';
+import { GroupSettingsSchema } from '../../../api/groups.js';
+import { maxGroupMembers, maxGroups } from '../../../api/seating.js';
 import {
   BreakpointEntrySchema,
   BreakpointIdSchema,
@@ -54,7 +54,7 @@ const FaultIdSchema = v.pipe(v.string(), v.maxLength(64));
 
 /**
  * The changes that can be made to the shared room document. They are plain data, so that they can be sent to
- * the host for signing and reapplied after a conflict.
+ * the host for signing and reapplied after a conflict. `changeRules` says how each kind is treated.
  */
 export const DocumentChangeSchema = v.variant('kind', [
   /** Starts a run. If `replaces` is set, it stops the active run instead of failing. */
@@ -168,7 +168,8 @@ export const DocumentChangeSchema = v.variant('kind', [
   v.object({ kind: v.literal('restoreActivity'), activity: ActivitySchema }),
   /** Changes nothing, but outranks the controls that an absent person has made alone. */
   v.object({ kind: v.literal('reaffirm') }),
-  v.object({ kind: v.literal('callTeacher'), isCalling: v.boolean() }),
+  /** Replaces the settings that it names. */
+  v.object({ kind: v.literal('setGroupSettings'), settings: GroupSettingsSchema }),
   v.object({ kind: v.literal('answer'), ...GroupAnswerSchema.entries }),
   v.object({ kind: v.literal('setStudentPermissions'), permissions: v.picklist(studentPermissionLevels) }),
   v.object({ kind: v.literal('recordParticipation'), wanted: v.boolean() }),
@@ -207,99 +208,3 @@ export type Reducers = {
     context: ChangeContext,
   ) => Partial<RoomDocument>;
 };
-
-/** The controls that name neither a run nor a revision, and therefore need a precondition. */
-const activityControls: readonly DocumentChangeKind[] = [
-  'start',
-  'speed',
-  'openPoll',
-  'setLesson',
-  'setSeating',
-  'assign',
-  'pauseGroups',
-  'moveGroups',
-];
-
-const controls: ReadonlySet<DocumentChangeKind> = new Set([
-  ...activityControls,
-  'stop',
-  'addServers',
-  'retireServers',
-  'exclude',
-  'pause',
-  'breakpoints',
-  'faults',
-  'advancePoll',
-  'withdraw',
-  'setLessonView',
-  'setLab',
-  'setGroupLesson',
-  'reaffirm',
-] as const);
-
-/** The changes that no user requests directly. */
-const automaticKinds: ReadonlySet<DocumentChangeKind> = new Set([
-  'addServers',
-  'retireServers',
-  'breakpointHit',
-  'endByzantine',
-  'setVerdict',
-  'recount',
-  'addSpare',
-  'restoreResults',
-  'restoreActivity',
-  'reaffirm',
-] as const);
-
-/**
- * Returns whether a change controls a run or an activity. A control takes effect promptly or never. Every other
- * change records a fact, such as an answer or a seat, and is reapplied however late it loses a conflict.
- */
-export function isControl({ kind }: DocumentChange): boolean {
-  return controls.has(kind);
-}
-
-/** Returns whether a change counts in the order of versions once it is witnessed. A teacher's move of a student does. */
-export function isRanked(change: DocumentChange, isAutomatic: boolean): boolean {
-  return isControl(change) || (change.kind === 'seat' && !isAutomatic);
-}
-
-/**
- * The facts that a stale tab must not make. An appointment's new co-host list outranks every version, and a setting
- * would overwrite a later one when it is reapplied.
- */
-const witnessedFacts: readonly DocumentChangeKind[] = [
-  'appoint',
-  'setStudentPermissions',
-  'recordParticipation',
-  'setPresets',
-];
-
-/** Returns whether another person's tab must adopt a change before its author does. */
-export function needsWitness(change: DocumentChange, isAutomatic: boolean): boolean {
-  return isRanked(change, isAutomatic) || witnessedFacts.includes(change.kind);
-}
-
-export function isAutomaticKind({ kind }: DocumentChange): boolean {
-  return automaticKinds.has(kind);
-}
-
-/** Returns the part of a document that a change depends on. The change lapses if that part has changed, unless it is empty. */
-export function getPrecondition(document: RoomDocument, change: DocumentChange): string {
-  const { groupWork, runs, removed, admission } = document;
-  if (activityControls.includes(change.kind) || change.kind === 'restoreActivity')
-    return `${groupWork?.assignment?.serial}/${runs.at(-1)?.id}`;
-  if (change.kind === 'setLab') return identifyProgress(document.group?.lab ?? initialProgress);
-  // A lesson ignores a change to another revision. Concurrent versions can have the same revision in different scenes.
-  if (change.kind === 'setGroupLesson') {
-    const lesson = document.group?.lesson;
-    return lesson?.revision === change.lesson.revision - 1 ? String(lesson.step) : '';
-  }
-  if (change.kind === 'unlock') return String(admission.epoch);
-  const seats = change.kind === 'seat' ? change.seats : change.kind === 'join' ? [change] : [];
-  return seats
-    .map(({ node }) =>
-      removed.includes(node) ? 'removed' : (findGroupOf(groupWork?.groups ?? [], node)?.number ?? 'none'),
-    )
-    .join();
-}

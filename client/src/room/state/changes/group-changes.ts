@@ -24,7 +24,7 @@ export const groupReducers = {
   restoreResults: (document, change) => ({ group: restoreResults(document, change) }),
   restoreActivity,
   setGroupLesson: (document, { lesson }) => ({ group: setLesson(document, lesson) }),
-  callTeacher: (document, { isCalling }) => ({ group: { ...requireGroup(document), isCalling } }),
+  setGroupSettings: (document, { settings }) => ({ group: { ...requireGroup(document), ...settings } }),
   answer: (document, change) => ({ group: recordAnswer(document, change) }),
 } satisfies Partial<Reducers>;
 
@@ -82,7 +82,8 @@ function setLesson(document: RoomDocument, lesson: GroupLessonProgress): GroupSt
   if (group.lesson === null) throw new QuorateError('not-running', 'The group is not taking a lesson.');
   if (document.groupWork?.assignment?.paused)
     throw new QuorateError('not-allowed', 'The host has paused the groups.');
-  if (lesson.revision !== group.lesson.revision + 1) return group;
+  if (lesson.revision !== group.lesson.revision + 1)
+    throw new QuorateError('conflict', 'Another member has just changed the place in the lesson.');
   const furthestStep = Math.max(group.lesson.furthestStep, lesson.step);
   return { ...group, lesson: { ...lesson, furthestStep } };
 }

@@ -1,13 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { createSigner, openTestRoom, signChange } from '../../../../testing/room/fixtures.js';
 import type { RoomDocument } from '../document/document.js';
+import { checkDocumentChangePermission } from './change-rules.js';
 import { type DocumentChangeKind, DocumentChangeSchema } from './changes.js';
-import {
-  checkControlPermission,
-  checkCrashOrRestartPermission,
-  checkDocumentChangePermission,
-  getRoomRole,
-} from './permissions.js';
+import { checkControlPermission, checkCrashOrRestartPermission, getRoomRole } from './permissions.js';
 
 const [host, ada, eve] = [createSigner(), createSigner(), createSigner()];
 const version = signChange(openTestRoom(host), host, { kind: 'appoint', node: ada.node });
@@ -41,7 +37,7 @@ const notStudents: readonly DocumentChangeKind[] = [
   'setLab',
   'restoreResults',
   'reaffirm',
-  'callTeacher',
+  'setGroupSettings',
   'answer',
   'setVerdict',
   'setStudentPermissions',

@@ -4,6 +4,7 @@ import { CounterSchema, compareIds, type NodeId } from '@quorate/protocols/core'
 import { encodeValue } from '@quorate/protocols/encoding';
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
+import { defaultGroupSettings, GroupSettingsSchema } from '../../../api/groups.js';
 import { maxGroupMembers } from '../../../api/seating.js';
 import type { GroupAssignment, GroupLessonProgress, LabProgress } from '../../../api/types.js';
 import type { SignatureVerifier } from '../../../net/index.js';
@@ -44,7 +45,7 @@ const GroupDocumentSchema = v.object({
   reaffirmed: CounterSchema,
   /** The tabs that signed earlier versions or requested changes. A signer that omits itself is added by the next one. */
   authors: AuthorsSchema,
-  isCalling: v.optional(v.boolean(), false),
+  settings: GroupSettingsSchema,
   lab: v.nullable(LabProgressSchema),
   lesson: v.nullable(GroupLessonSchema),
   answers: GroupAnswersSchema,
@@ -91,7 +92,7 @@ export function createGroupVersion(
   key: GroupKey,
   inherited?: Partial<GroupDocument>,
 ): GroupDocumentVersion {
-  const activity = { speed, runs: [], poll: null, lesson: null, lab: null, answers: [], isCalling: false };
+  const activity = { speed, runs: [], poll: null, lesson: null, lab: null, answers: [], settings: {} };
   const history = { ...lowestRank, version: 0, changes: [], authors: [] };
   return {
     signed: null,
@@ -136,7 +137,7 @@ export function signGroupDocument(
     lab: group?.lab ?? null,
     lesson: group?.lesson ?? null,
     answers: group?.answers ?? [],
-    isCalling: group?.isCalling ?? false,
+    settings: v.parse(GroupSettingsSchema, group ?? {}),
   } satisfies GroupDocument);
   signer.sign(concatBytes(tag, body), (signature) =>
     done(signature && { body, key: signer.publicKey, signature: signature.slice() }),
@@ -156,7 +157,8 @@ export function compareGroupVersions(a: GroupDocumentVersion, b: GroupDocumentVe
 
 /** Returns the room document with a group's activity in place of the room's. */
 export function combineDocuments(room: RoomDocument, group: GroupDocument): RoomDocument {
-  const { number, version, changes, speed, poll, lab, isCalling } = group;
+  const { number, version, changes, speed, poll, lab } = group;
+  const settings = { ...defaultGroupSettings, ...group.settings };
   const answers = reassignAnswers(room, group.answers);
   const members = room.groupWork?.groups.find((each) => each.number === number)?.members ?? [];
   const runs = group.runs.map((run) => withAssignedProgram(run, room.groupWork?.assignment?.activity));
@@ -168,7 +170,7 @@ export function combineDocuments(room: RoomDocument, group: GroupDocument): Room
     speed,
     runs,
     poll,
-    group: { number, members, lab, lesson, answers, isCalling },
+    group: { ...settings, number, members, lab, lesson, answers },
   };
 }
 

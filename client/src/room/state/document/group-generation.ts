@@ -43,48 +43,54 @@ function startGenerations(work: GroupWork, removed: readonly NodeId[]): GroupWor
   return { ...work, assignment: { ...assignment, checkpoints, generations: [...kept, ...started] } };
 }
 
+/** Returns the fields that a new generation keeps from an earlier document. */
+export type Inheritance = (earlier: GroupDocument, room: RoomDocument) => Partial<GroupDocument>;
+
+/** Keeps the round. The attempt at it starts again. */
+export const inheritLab: Inheritance = ({ lab }, room) => {
+  if (lab === null || room.groupWork?.assignment?.activity.kind !== 'lab') return {};
+  const { round, verdicts, solved = [] } = lab;
+  const phase = lab.phase === 'finished' && verdicts[round - 1] ? 'finished' : 'predict';
+  return { lab: { ...initialProgress, ...inheritCounters(lab, room), round, phase, verdicts, solved } };
+};
+
+export const inheritLesson: Inheritance = ({ lesson }, room) =>
+  lesson === null || room.groupWork?.assignment?.activity.kind !== 'lesson'
+    ? {}
+    : { lesson: { ...lesson, ...inheritCounters(lesson, room) } };
+
+function inheritCounters(before: { readonly revision: number; readonly move: number }, room: RoomDocument) {
+  const isLatestMove = before.move === room.groupWork?.assignment?.move?.serial;
+  return { revision: advance(before.revision), move: isLatestMove ? before.move : 0 };
+}
+
+function advance(counter: number): number {
+  return Math.min(counter, maxInheritedCounter) + 1;
+}
+
 /**
  * Returns what a generation takes from an earlier one. That is the whole activity if no former member has taken part
- * in it, and otherwise the round or step, the verdicts and the remaining members' answers.
+ * in it, and otherwise what `inheritChanges` returns.
  */
 export function inheritProgress(
   room: RoomDocument,
-  { document: { generation: _, ...earlier }, signer }: GroupDocumentVersion,
+  { document, signer }: GroupDocumentVersion,
+  inheritChanges: Inheritance,
 ): Partial<GroupDocument> {
-  const { host, groupWork } = room;
-  const { number, version, lab, lesson, answers, runs } = earlier;
-  const { activity, move } = groupWork?.assignment ?? {};
-  const members = groupWork?.groups.find((group) => group.number === number)?.members ?? [];
-  const advance = (counter: number): number => Math.min(counter, maxInheritedCounter) + 1;
-  const inheritCounters = (before: { readonly revision: number; readonly move: number }) => ({
-    revision: advance(before.revision),
-    move: before.move === move?.serial ? before.move : 0,
-  });
-  const isTrusted = (node: NodeId): boolean => node === host || members.includes(getCurrentKey(room, node));
-  const common = {
-    ...lowestRank,
-    isCalling: earlier.isCalling,
-    version: advance(version),
-    answers: reassignAnswers(room, answers).filter(
-      (answer) => members.includes(answer.node) && computeEncodedLength(answer) <= maxInheritedAnswerBytes,
-    ),
-  };
+  const { generation: _, ...earlier } = document;
+  const members = room.groupWork?.groups.find((group) => group.number === earlier.number)?.members ?? [];
+  const isTrusted = (node: NodeId): boolean =>
+    node === room.host || members.includes(getCurrentKey(room, node));
   const authors = [...earlier.authors, signer];
-  const servers = (runs.at(-1)?.servers ?? []).map((node) => findSpare(room, node)?.holder ?? node);
-  const involved = [...authors, ...(lab?.players ?? []), ...servers];
+  const servers = (earlier.runs.at(-1)?.servers ?? []).map((node) => findSpare(room, node)?.holder ?? node);
+  const involved = [...authors, ...(earlier.lab?.players ?? []), ...servers];
+  const kept = involved.every(isTrusted) ? { ...earlier, authors } : inheritChanges(document, room);
+  const answers = reassignAnswers(room, earlier.answers).filter(
+    (answer) => members.includes(answer.node) && computeEncodedLength(answer) <= maxInheritedAnswerBytes,
+  );
   // Progress is counted as after a restart, so that a returning member's old version cannot replace later rounds.
-  if (involved.every(isTrusted))
-    return { ...earlier, ...common, authors, progress: lab?.round ?? lesson?.step ?? 0 };
-  if (activity?.kind === 'lesson' && lesson !== null)
-    return { ...common, progress: lesson.step, lesson: { ...lesson, ...inheritCounters(lesson) } };
-  if (activity?.kind !== 'lab' || lab === null) return common;
-  const { round, verdicts, solved = [] } = lab;
-  const phase = lab.phase === 'finished' && verdicts[round - 1] ? 'finished' : 'predict';
-  return {
-    ...common,
-    progress: round,
-    lab: { ...initialProgress, ...inheritCounters(lab), round, phase, verdicts, solved },
-  };
+  const progress = kept.lab?.round ?? kept.lesson?.step ?? 0;
+  return { ...kept, ...lowestRank, progress, answers, version: advance(earlier.version) };
 }
 
 /** Returns the results with which a group starts a lab again. Those of a document with a removed author may be forged. */

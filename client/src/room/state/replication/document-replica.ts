@@ -4,18 +4,14 @@ import type { RejectedRoomUpdate } from '../../../api/types.js';
 import { FairTaskQueue, Listeners, type SignatureVerifier } from '../../../net/index.js';
 import type { AppliedChange, Authoring } from '../changes/apply-change.js';
 import {
-  type DocumentChange,
+  checkDocumentChangePermission,
   getPrecondition,
   isAutomaticKind,
   isControl,
-  isRanked,
   needsWitness,
-} from '../changes/changes.js';
-import {
-  checkDocumentChangePermission,
-  createPermissionDeniedError,
-  isController,
-} from '../changes/permissions.js';
+} from '../changes/change-rules.js';
+import type { DocumentChange } from '../changes/changes.js';
+import { createPermissionDeniedError, isController } from '../changes/permissions.js';
 import { countChangesBySigner, type RoomDocument } from '../document/document.js';
 import type { GroupKey } from '../document/group-document.js';
 import {
@@ -355,7 +351,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       each.by === self ? { ...each, count: number } : each,
     );
     const document = { ...next.document, changes };
-    const isWitnessed = mustPropose && isRanked(change, isAutomatic);
+    const isWitnessed = mustPropose;
     this.sign(signer, base, { ...next, ...code, document, change, isWitnessed }, (version) => {
       if (!version?.signed)
         return done(
@@ -390,8 +386,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       return new QuorateError('busy', 'The change kept conflicting with other changes. Try again.');
     request.triesLeft -= 1;
     const next = catchQuorateError(() => code.apply(whole, change, self, dateMs(), by));
-    const hasLapsed =
-      precondition !== null && ![precondition, ''].includes(getPrecondition(whole.document, change));
+    const hasLapsed = precondition !== null && precondition !== getPrecondition(whole.document, change);
     return hasLapsed && !(next instanceof QuorateError) ? createLapsedError() : next;
   }
 

@@ -1,4 +1,5 @@
 import type { NodeId } from '@quorate/protocols/core';
+import { inheritChanges } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
 import { isController } from '../changes/permissions.js';
 import { countChangesBySigner } from '../document/document.js';
@@ -68,7 +69,7 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
     const isCurrent = own?.version.document.generation === key.generation;
     const inherit = (): Partial<GroupDocument> =>
       own
-        ? inheritProgress(room.document, own.version)
+        ? inheritProgress(room.document, own.version, inheritChanges)
         : {
             ...(sameLab && key.generation === 0 && inheritResults(room.document, sameLab.version)),
             ...restoreCheckpoint(room.document, key.number),

@@ -1,7 +1,8 @@
 import { CounterSchema, type NodeId, nextCounterValue } from '@quorate/protocols/core';
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
-import { type DocumentChange, DocumentChangeSchema, isControl } from '../changes/changes.js';
+import { isControl } from '../changes/change-rules.js';
+import { type DocumentChange, DocumentChangeSchema } from '../changes/changes.js';
 
 /** Maximum number of this tab's changes that are remembered for each document. */
 export const maxOwnChanges = 64;

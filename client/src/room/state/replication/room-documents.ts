@@ -1,8 +1,9 @@
 import type { NodeId } from '@quorate/protocols/core';
 import type { Group } from '../../../api/types.js';
 import { Listeners } from '../../../net/index.js';
+import { isActivityChange } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
-import { isActivityChange, isRemovedFromRoom } from '../changes/permissions.js';
+import { isRemovedFromRoom } from '../changes/permissions.js';
 import { findActiveRunForNode, type RunEntry } from '../document/document.js';
 import { isSameGroup } from '../document/group-document.js';
 import { getGeneration } from '../document/group-generation.js';

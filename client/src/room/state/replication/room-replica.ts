@@ -85,10 +85,12 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
     done: (version: RoomDocumentVersion | null) => void,
   ): void {
     const kind = change.kind === 'reaffirm' ? change.kind : 'control';
-    const counters = isWitnessed && {
-      version: Math.min(base.document.version + versionSteps[kind], maxCounter),
-      witnessed: kind === 'control' ? nextCounterValue(document.witnessed) : document.witnessed,
-    };
+    // An appointment outranks other versions by its co-host list.
+    const counters = isWitnessed &&
+      change.kind !== 'appoint' && {
+        version: Math.min(base.document.version + versionSteps[kind], maxCounter),
+        witnessed: kind === 'control' ? nextCounterValue(document.witnessed) : document.witnessed,
+      };
     signRoomDocument(signer, base, { ...document, ...counters }, coHosts, done);
   }
 }

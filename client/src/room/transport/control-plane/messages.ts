@@ -6,7 +6,6 @@ import * as v from 'valibot';
 import { quorateErrorCodes } from '../../../api/error.js';
 import { maxTabs, TabRecordSchema } from '../../members/tabs/roster.js';
 import { SignedBroadcastSchema } from '../../members/tabs/signed-broadcast.js';
-import { maxEvidencePerMessage } from '../../observation/monitor/evidence-log.js';
 import { BreakpointIdSchema } from '../../state/document/document.js';
 import {
   type GroupKey,
@@ -20,10 +19,12 @@ import { GroupReportSchema } from '../../state/replication/group-report.js';
 import { RemoteCommandSchema } from './remote-command.js';
 
 /** The version of these messages. Increment it after an incompatible change, so that older tabs ask their users to reload. */
-export const controlPlaneVersion = 27;
+export const controlPlaneVersion = 28;
 
 /** Maximum number of tabs on a tunnel's route, including both ends. */
 export const maxRouteLength = 12;
+/** Maximum number of proofs of equivocation sent to a newly connected tab. The newest are sent. */
+export const maxEvidencePerMessage = 32;
 /** Maximum number of buckets into which anti-entropy divides the tab records. */
 export const maxBuckets = 64;
 

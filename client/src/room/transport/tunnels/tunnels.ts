@@ -9,7 +9,7 @@ import {
   type TunnelMeshFactory,
 } from '../../../net/index.js';
 import { maxTabs, type TabRecord } from '../../members/tabs/roster.js';
-import type { TraceExchange } from '../../observation/trace/trace-exchange.js';
+
 import type { RoomServices } from '../control-plane/control-plane.js';
 import {
   type ControlMessage,
@@ -46,7 +46,8 @@ const tunnelOwner = 'tunnel';
 export type TunnelsDependencies = RoomServices &
   Omit<TunnelRouterDependencies, 'neighbours' | 'onPacket'> & {
     readonly createTunnelMesh: TunnelMeshFactory;
-    readonly trace: TraceExchange;
+    /** Returns whether a server has stopped its periodic reports. */
+    readonly isOverdue: (server: NodeId) => boolean;
   };
 
 /**
@@ -255,8 +256,8 @@ export class Tunnels {
   }
 
   #seemsAsleep(peer: NodeId): boolean {
-    const { document, trace } = this.#context;
-    return document.ownRun?.servers.includes(peer) === true && trace.isSummaryOverdue(peer);
+    const { document, isOverdue } = this.#context;
+    return document.ownRun?.servers.includes(peer) === true && isOverdue(peer);
   }
 
   #recordFailure(peer: NodeId): void {

@@ -3,7 +3,8 @@ import { claimSeat, returnWithoutStorage, startGroups } from '../../../../testin
 import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../../testing/simulated-room/virtual-tab.js';
 import { promisify } from '../../api/async-commands.js';
-import { checkControlPermission, checkDocumentChangePermission } from '../../state/changes/permissions.js';
+import { checkDocumentChangePermission } from '../../state/changes/change-rules.js';
+import { checkControlPermission } from '../../state/changes/permissions.js';
 import { signNextDocumentVersion } from '../../state/document/sign-document.js';
 import { registerSpare } from './registration.js';
 

@@ -1,0 +1,197 @@
+import type { NodeId } from '@quorate/protocols/core';
+import { identifyProgress, initialProgress } from '../../../api/labs.js';
+import { findGroupOf } from '../../../api/seating.js';
+import type { RoomDocument } from '../document/document.js';
+import type { GroupDocument } from '../document/group-document.js';
+import { type Inheritance, inheritLab, inheritLesson } from '../document/group-generation.js';
+import type { RoomDocumentVersion } from '../document/signed.js';
+import { hashText } from '../hash-text.js';
+import type { ChangeOf, DocumentChange, DocumentChangeKind } from './changes.js';
+import * as may from './who-may.js';
+
+/** How one kind of change is treated. See "How a conflict ends" in docs/room.md. */
+type ChangeRule<Kind extends DocumentChangeKind> = Scope &
+  ConflictRule & {
+    readonly who: may.Permission;
+    /** Returns the state that the change depends on. The change lapses if that state has changed meanwhile. */
+    readonly madeAgainst: (document: RoomDocument, change: ChangeOf<Kind>) => unknown;
+    /** Set if no user requests the change directly, so that its loss is not reported. */
+    readonly isAutomatic?: true;
+  };
+
+/** A change to an activity applies to a group's document while groups work, and otherwise to the room document. */
+type Scope =
+  | { readonly scope: 'room' }
+  | {
+      readonly scope: 'activity';
+      /** What a new generation keeps of the change's effect if a removed member may have forged it. */
+      readonly inherits: Inheritance | null;
+    };
+
+/**
+ * By default, a change takes effect promptly or never, and another person's tab must adopt it first. Only a durable
+ * change, which its author makes again however late it loses a conflict, can do without that witness.
+ */
+type ConflictRule =
+  | { readonly witness: 'always'; readonly isDurable?: true }
+  | { readonly witness: 'unless-automatic' | 'never'; readonly isDurable: true };
+
+const nothing = () => null;
+const activity = ({ groupWork, runs }: RoomDocument) => [groupWork?.assignment?.serial, runs.at(-1)?.id];
+const poll = ({ poll }: RoomDocument) => poll?.serial;
+const seatOf = ({ removed, groupWork }: RoomDocument, { node }: { readonly node: NodeId }) =>
+  removed.includes(node) ? 'removed' : findGroupOf(groupWork?.groups ?? [], node)?.number;
+const revealed = ({ runs }: RoomDocument, { node }: { readonly node: NodeId }) =>
+  runs.at(-1)?.revealed.filter((entry) => entry.node === node);
+
+/** A new generation starts without a run or a poll. */
+const runControl = { scope: 'activity', inherits: null, witness: 'always', madeAgainst: activity } as const;
+const runReport = { scope: 'activity', inherits: null, witness: 'never', isDurable: true } as const;
+const roomControl = { scope: 'room', witness: 'always', madeAgainst: activity } as const;
+const roomSetting = { scope: 'room', who: may.signers, witness: 'always', isDurable: true } as const;
+/** A restriction must hold whatever else has happened, and must not wait for anyone. */
+const restriction = { scope: 'room', witness: 'never', isDurable: true, madeAgainst: nothing } as const;
+const membership = { scope: 'room', witness: 'never', isDurable: true } as const;
+
+const changeRules: { readonly [Kind in DocumentChangeKind]: ChangeRule<Kind> } = {
+  start: { ...runControl, who: may.starters },
+  stop: { ...runControl, who: may.operators },
+  addServers: { ...runControl, who: may.operators, isAutomatic: true },
+  retireServers: { ...runControl, who: may.operators, isAutomatic: true },
+  exclude: { ...runControl, who: may.operators },
+  pause: { ...runControl, who: may.operators },
+  breakpoints: { ...runControl, who: may.operators },
+  speed: { ...runControl, who: may.operators },
+  faults: { ...runControl, who: may.operatorsOrLinkOwner },
+  reaffirm: { ...runControl, who: may.controllers, madeAgainst: nothing, isAutomatic: true },
+
+  breakpointHit: { ...runReport, who: may.controllersOrSubject, madeAgainst: activity, isAutomatic: true },
+  reveal: { ...runReport, who: may.controllersOrSubject, madeAgainst: revealed },
+  endByzantine: { ...runReport, who: may.controllersOrSubject, madeAgainst: revealed, isAutomatic: true },
+  setVerdict: { ...runReport, who: may.controllers, madeAgainst: activity, isAutomatic: true },
+  restoreResults: { ...runReport, who: may.controllers, madeAgainst: nothing, isAutomatic: true },
+  answer: { ...runReport, who: may.answerers, madeAgainst: nothing },
+
+  openPoll: { ...runControl, who: may.controllers },
+  advancePoll: { ...runControl, who: may.controllers, madeAgainst: poll },
+  withdraw: { ...runControl, who: may.controllers, madeAgainst: poll },
+  recount: { ...runReport, who: may.controllers, madeAgainst: poll, isAutomatic: true },
+
+  setLab: {
+    scope: 'activity',
+    who: may.controllers,
+    witness: 'always',
+    madeAgainst: ({ group }) => identifyProgress(group?.lab ?? initialProgress),
+    inherits: inheritLab,
+  },
+  setGroupLesson: {
+    scope: 'activity',
+    who: may.controllers,
+    witness: 'always',
+    madeAgainst: ({ group }) => [group?.lesson?.revision, group?.lesson?.step],
+    inherits: inheritLesson,
+  },
+  setGroupSettings: {
+    scope: 'activity',
+    who: may.controllers,
+    witness: 'always',
+    madeAgainst: ({ group }, { settings }) =>
+      Object.entries(group ?? {}).filter(([name]) => name in settings),
+    inherits: ({ settings }) => ({ settings }),
+  },
+
+  setLesson: { ...roomControl, who: may.signers },
+  setLessonView: { ...roomControl, who: may.signers, madeAgainst: ({ lesson }) => lesson?.id },
+  setSeating: { ...roomControl, who: may.signers },
+  assign: { ...roomControl, who: may.signersOrStudyGroup },
+  pauseGroups: { ...roomControl, who: may.signers },
+  moveGroups: { ...roomControl, who: may.signers },
+  restoreActivity: { ...membership, who: may.signers, madeAgainst: activity, isAutomatic: true },
+
+  seat: {
+    ...membership,
+    who: may.signers,
+    witness: 'unless-automatic',
+    madeAgainst: (document, { seats }) => seats.map((seat) => seatOf(document, seat)),
+  },
+  join: { ...membership, who: may.signersOrSubject, madeAgainst: seatOf },
+  claimSeat: { ...membership, who: may.signersOrSubject, madeAgainst: seatOf },
+  answerClaim: {
+    ...membership,
+    who: may.signersOrTablemates,
+    // Its reducer requires the claim to be open still.
+    madeAgainst: nothing,
+  },
+  addSpare: { ...membership, who: may.signers, madeAgainst: nothing, isAutomatic: true },
+  admit: { ...membership, who: may.signers, madeAgainst: ({ removed }, { node }) => removed.includes(node) },
+  unlock: { ...membership, who: may.signers, madeAgainst: ({ admission }) => admission.epoch },
+  appoint: {
+    ...membership,
+    who: may.hostOrSeniorCoHost,
+    // Its new co-host list outranks every version, so a stale tab must not sign one.
+    witness: 'always',
+    madeAgainst: ({ admission }, { node }) => admission.formerCoHosts.includes(node),
+  },
+
+  setStudentPermissions: { ...roomSetting, madeAgainst: ({ studentPermissions }) => studentPermissions },
+  recordParticipation: { ...roomSetting, madeAgainst: ({ participation }) => participation },
+  setPresets: { ...roomSetting, madeAgainst: ({ presets }) => presets },
+  rename: { ...roomSetting, madeAgainst: ({ names }, { node }) => names.find((each) => each.node === node) },
+  showWord: { ...roomControl, who: may.signers, madeAgainst: nothing },
+  // Without the server, a tab that is alone could not find out that it needs no witness.
+  signalingEnabled: {
+    ...roomSetting,
+    witness: 'never',
+    madeAgainst: (document) => document.signalingEnabled,
+  },
+
+  hideWord: { ...restriction, who: may.signers },
+  lock: { ...restriction, who: may.signers },
+  remove: { ...restriction, who: may.signers },
+  dismiss: { ...restriction, who: may.hostOrSeniorCoHost },
+  end: { ...restriction, who: may.host },
+};
+
+/** Checks whether `node` may make this change. Returns an error code, or null if it may. */
+export function checkDocumentChangePermission(
+  version: RoomDocumentVersion | null,
+  node: NodeId,
+  change: may.ChangeRequest,
+): ReturnType<may.Permission> {
+  return version === null ? 'not-host' : changeRules[change.kind].who(version, node, change);
+}
+
+export function isActivityChange({ kind }: DocumentChange): boolean {
+  return changeRules[kind].scope === 'activity';
+}
+
+/** Returns whether a change is a control, which takes effect promptly or never, and is therefore not durable. */
+export function isControl({ kind }: DocumentChange): boolean {
+  return changeRules[kind].isDurable !== true;
+}
+
+export function isAutomaticKind({ kind }: DocumentChange): boolean {
+  return changeRules[kind].isAutomatic === true;
+}
+
+/** Returns whether another person's tab must adopt a change before its author does. */
+export function needsWitness({ kind }: DocumentChange, isAutomatic: boolean): boolean {
+  const { witness } = changeRules[kind];
+  return witness === 'always' || (witness === 'unless-automatic' && !isAutomatic);
+}
+
+/** Returns a hash of the state that a change to `document` is made against. */
+export function getPrecondition<Kind extends DocumentChangeKind>(
+  document: RoomDocument,
+  change: ChangeOf<Kind> & { readonly kind: Kind },
+): string {
+  return String(hashText(JSON.stringify([changeRules[change.kind].madeAgainst(document, change)])));
+}
+
+/** Returns the effects that a new generation keeps from a document that a removed member has worked on. */
+export function inheritChanges(earlier: GroupDocument, room: RoomDocument): Partial<GroupDocument> {
+  const parts = Object.values(changeRules).map(
+    (rule) => rule.scope === 'activity' && rule.inherits?.(earlier, room),
+  );
+  return Object.assign({}, ...parts);
+}
