@@ -7,17 +7,26 @@ import { fuzzSeats } from './seat-fuzzer.js';
 console.warn = () => undefined;
 console.error = () => undefined;
 
+/** The parts of the group fuzzer. Each has a room of its own. */
+const groupFuzzers = [fuzzGroups];
+
 /**
- * Runs the room fuzzer with one seed. In every fifth room, groups are working. Unless `tabs` is given, the seed
- * selects three to six tabs, or seven to ten for groups. Every twentieth seed also fuzzes the seats.
+ * Runs the room fuzzer with one seed. In every fifth room, or in all with `groups`, groups are working. Unless `tabs` is
+ * given, the seed selects three to six tabs, or seven to ten for groups. Every twentieth seed also fuzzes the seats.
  */
 export async function runSeed(
-  { tabs, steps }: { readonly tabs?: number; readonly steps: number },
+  { tabs, steps, groups }: { readonly tabs?: number; readonly steps: number; readonly groups?: boolean },
   seed: number,
 ): Promise<RoomFuzzReport> {
-  if (seed % 5 !== 0) return fuzzRoom({ seed, tabs: tabs ?? 3 + (seed % 4), steps });
-  const report = await fuzzGroups({ seed, tabs: tabs ?? 7 + (seed % 4), steps });
-  if (report.violation !== null || seed % 20 !== 0) return report;
-  const seats = await fuzzSeats({ seed, tabs: 7 + (seed % 3), steps });
-  return seats.violation === null ? report : seats;
+  if (seed % 5 !== 0 && !groups) return fuzzRoom({ seed, tabs: tabs ?? 3 + (seed % 4), steps });
+  const fuzzers = groupFuzzers.map((fuzz) => () => fuzz({ seed, tabs: tabs ?? 7 + (seed % 4), steps }));
+  if (seed % 20 === 0) fuzzers.push(() => fuzzSeats({ seed, tabs: 7 + (seed % 3), steps }));
+  let total: RoomFuzzReport = { seed, violation: null, virtualMs: 0, outcomes: {}, transcript: [] };
+  for (const fuzz of fuzzers) {
+    const report = await fuzz();
+    if (report.violation !== null) return report;
+    const transcript = [...total.transcript, ...report.transcript];
+    total = { ...total, virtualMs: total.virtualMs + report.virtualMs, transcript };
+  }
+  return total;
 }

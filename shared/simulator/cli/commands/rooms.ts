@@ -12,6 +12,7 @@ type Options = {
   readonly tabs?: number;
   readonly steps: number;
   readonly workers: number;
+  readonly groups: boolean;
   readonly transcript: boolean;
 };
 
@@ -34,18 +35,27 @@ export const roomsCommand = new Command('rooms')
     parseCount,
     defaultRoomSteps,
   )
+  .option('--groups', 'let groups work in every room, instead of every fifth', false)
   .addOption(createWorkersOption())
   .option('--transcript', 'print a line-by-line transcript', false)
   .action(async (options: Options) => {
     if (!(await fuzzRooms(options))) process.exitCode = 1;
   });
 
-async function fuzzRooms({ seeds, from, tabs, steps, workers, transcript }: Options): Promise<boolean> {
+async function fuzzRooms({
+  seeds,
+  from,
+  tabs,
+  steps,
+  workers,
+  groups,
+  transcript,
+}: Options): Promise<boolean> {
   const startedMs = performance.now();
   const cpuAtStart = process.cpuUsage();
   let [finished, failed, virtualMs] = [0, 0, 0];
   const { moduleUrl, remove } = await bundleForNode(roomFuzzerEntry);
-  const job = { moduleUrl, task: { tabs, steps } };
+  const job = { moduleUrl, task: { tabs, steps, groups } };
   for await (const report of runSeedsOnThreads<RoomReport>(job, listSeeds(from, seeds), workers)) {
     virtualMs += report.virtualMs;
     finished += 1;
@@ -56,7 +66,9 @@ async function fuzzRooms({ seeds, from, tabs, steps, workers, transcript }: Opti
     failed += 1;
     console.error(`seed ${report.seed}: ${report.violation.invariant}: ${report.violation.reason}`);
     const size = tabs === undefined ? '' : ` --tabs ${tabs}`;
-    console.error(`repeat: npm run rooms -- --from ${report.seed} --seeds 1 --steps ${steps}${size}`);
+    console.error(
+      `repeat: npm run rooms -- --from ${report.seed} --seeds 1 --steps ${steps}${size}${groups ? ' --groups' : ''}`,
+    );
   }
   // The stack traces of failures refer to the bundle.
   if (failed === 0) remove();
