@@ -1,13 +1,13 @@
 import { useEffect } from 'preact/hooks';
 import { ActionButton } from '../../workbench/actions/action.js';
 import type { Feature } from '../../workbench/feature.js';
-import { useStores } from '../../workbench/stores/index.js';
-import { canManageRoom, getAssignment, getRoomInfo, getRoomLesson } from '../../workbench/stores/room.js';
-import { getResultKey, recordPollResult } from '../record/record-poll.js';
+import { useRoom } from '../../workbench/stores/index.js';
+import { canManageRoom, getAssignment, getRoomLesson, requireRoom } from '../../workbench/stores/room.js';
 import { NewPollForm, newPoll, PollBar, PollControls } from './PollControls.js';
 import { PollPage } from './PollPage.js';
 import { getPoll, isPollFullScreen, isPollOwner } from './poll-state.js';
-import { describePoll, getPollText } from './poll-text.js';
+import { describePoll } from './poll-text.js';
+import { followPolls } from './record-polls.js';
 
 /** Polls that the teacher writes. */
 export const polls: Feature = {
@@ -33,16 +33,7 @@ export const polls: Feature = {
 
 /** Records the current poll's result whenever it changes. Renders nothing. */
 function PollRecorder() {
-  const { cluster, room } = useStores();
-  const poll = getPoll(room);
-  const roomCode = getRoomInfo(room)?.code;
-  useEffect(() => {
-    if (roomCode === undefined || poll === null) return;
-    const { ask, scenario, choices } = getPollText(poll);
-    recordPollResult(roomCode, poll, {
-      question: `${scenario} ${ask}`.trim(),
-      choices: choices.map(({ text }) => text),
-    });
-  }, [getResultKey(cluster, poll)]);
+  const room = useRoom();
+  useEffect(() => followPolls(requireRoom(room)), [room]);
   return null;
 }

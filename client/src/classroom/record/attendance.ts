@@ -1,6 +1,6 @@
 import type { GroupInfo, RoomInfo } from '../../api/types.js';
 import type { RoomSignals } from '../../room/index.js';
-import { type ClassRecord, findOrAppend, followRoom, updateRecord } from './record.js';
+import { type ClassInfo, type ClassRecord, findOrAppend, followRoom, updateRecord } from './record.js';
 
 /** Who is in a room, and who has answered if the teacher records that. It contains no choices. */
 export type Attendance = Pick<RoomInfo, 'replaced'> & {
@@ -22,7 +22,7 @@ export function followAttendance(room: RoomSignals): () => void {
   return followRoom(room, getAttendance, recordAttendance);
 }
 
-function getAttendance(room: RoomInfo, groups: readonly GroupInfo[]): Attendance {
+function getAttendance(room: ClassInfo, groups: readonly GroupInfo[]): Attendance {
   const activity = room.participation && getActivity(room, groups);
   const isRecorded = activity?.respondents.length && activity.serial !== room.participation?.exempt;
   return {
@@ -34,9 +34,11 @@ function getAttendance(room: RoomInfo, groups: readonly GroupInfo[]): Attendance
   };
 }
 
-function getActivity({ groupWork, poll }: RoomInfo, groups: readonly GroupInfo[]): Attendance['activity'] {
+function getActivity({ groupWork, poll }: ClassInfo, groups: readonly GroupInfo[]): Attendance['activity'] {
   if (!groupWork?.assignment)
     return poll && { kind: 'polls', serial: poll.serial, respondents: poll.respondents };
+  // A member can store answers in a free cluster too, which must not add to the whole class's total.
+  if (groupWork.assignment.activity.kind === 'protocol') return null;
   // A forged report can name anyone, so only the group's own members count.
   const respondents = groups.flatMap(({ members, report }) =>
     members.filter((id) => report?.answers.some((tally) => tally.respondents.includes(id))),

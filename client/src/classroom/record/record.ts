@@ -190,17 +190,27 @@ export function formatToday(): string {
   return parts.map((part) => String(part).padStart(2, '0')).join('-');
 }
 
+/** The part of the room's state that only the host and co-hosts write, and the list of tabs. */
+export type ClassInfo = Pick<
+  RoomInfo,
+  'code' | 'tabs' | 'removed' | 'replaced' | 'participation' | 'groupWork' | 'lesson' | 'poll'
+>;
+
 /**
  * Calls `record` whenever the result of `select` changes. The room's state changes several times a second, and
- * storage is slow. Returns an unsubscribe function.
+ * storage is slow. `select` sees nothing of a group that this tab has opened, because that group's members write it.
+ * Returns an unsubscribe function.
  */
 export function followRoom<Selected>(
   { api, info, groups }: RoomSignals,
-  select: (room: RoomInfo, groups: readonly GroupInfo[]) => Selected | null,
+  select: (room: ClassInfo, groups: readonly GroupInfo[]) => Selected | null,
   record: (selected: Selected) => void,
 ): () => void {
   // The signals are updated separately, so their values could pair one assignment with another's reports.
-  const selected = computed(() => info.value && groups.value && select(api.room(), api.groups.list()));
+  const selected = computed(() => {
+    const room = info.value && groups.value && api.room();
+    return room && select({ ...room, poll: room.group === null ? room.poll : null }, api.groups.list());
+  });
   return computed(() => JSON.stringify(selected.value)).subscribe(() => {
     const value = selected.peek();
     if (value !== null) record(value);

@@ -7,13 +7,15 @@ import {
   type SimulatedRoom,
 } from '../../../../testing/simulated-room/simulated-room.js';
 import { initialProgress } from '../../../activities/lab/progress.js';
+import { maxPictureLength } from '../../../api/limits.js';
 import type { LabProgress } from '../../../api/types.js';
 import { curriculum } from '../../../course/curriculum.js';
 import { RoomSignals } from '../../../room/index.js';
 import { setCurriculum } from '../../curriculum.js';
+import { followPolls } from '../../polls/record-polls.js';
 import { followAttendance } from '../../record/attendance.js';
 import { listRows } from '../../record/save-record.js';
-import { followGroupResults, maxRuns } from './record-results.js';
+import { followGroupResults, maxPictureChars, maxRuns } from './record-results.js';
 import { loadQuestions } from './results.js';
 
 setCurriculum(curriculum);
@@ -41,7 +43,7 @@ function toResult(isSolved: boolean): Partial<LabProgress> {
 function startRecording({ host }: SimulatedRoom): void {
   const signals = new RoomSignals(host.quorate);
   signals.follow(host.room);
-  for (const follow of [followAttendance, followGroupResults]) onTestFinished(follow(signals));
+  for (const follow of [followAttendance, followGroupResults, followPolls]) onTestFinished(follow(signals));
 }
 
 function readRows(type: string) {
@@ -177,4 +179,39 @@ test('records how many members broke each rule by hand, and keeps the highest co
     { group: 1, answers: 2, question: expect.stringContaining('a term older') },
     { group: 1, answers: 1, question: expect.stringContaining('the preceding entry') },
   ]);
+});
+
+test('the polls and answers of a free cluster that the teacher has opened change no entry', async () => {
+  const sim = createSimulatedRoom(7, 1, { isFast: true });
+  startRecording(sim);
+  const apply = (change: Promise<void>) => sim.waitFor(change).then(() => sim.advanceWithPromises(2_000));
+  const [teacher, ada, eve] = [sim.host.quorate, sim.tab(1).quorate, sim.tab(4).quorate];
+  for (let i = 0; i < 30; i++) await sim.waitFor(teacher.recordParticipation(i % 2 === 1));
+  await apply(teacher.polls.open({ topic: 'own', about: ['The real question'], choices: ['Yes', 'No'] }));
+  await apply(ada.polls.answer(0));
+  const serial = teacher.room().poll?.serial ?? 0;
+  await startGroups(sim, [sim.tabs.slice(1, 4), sim.tabs.slice(4)]);
+  const before = listRows(undefined);
+  expect(readRows('poll')).toMatchObject([{ question: 'The real question', answers: 1 }, { answers: 0 }]);
+  teacher.groups.show(2);
+  const poll = { topic: 'own', about: ['Written by Eve'], choices: ['Yes', 'No'] };
+  for (let i = 0; i < 50 && (eve.room().poll?.serial ?? 0) < serial; i++)
+    await sim.waitFor(eve.polls.open(poll, { pausesRun: false }));
+  await apply(eve.polls.answer(1));
+  await apply(eve.polls.reveal(1));
+  expect(teacher.room().poll).toMatchObject({ about: poll.about });
+  expect(listRows(undefined)).toEqual(before);
+});
+
+test('a group’s pictures take only its own share of the storage', async () => {
+  const { sim, report } = await startClass();
+  sim.tab(1).room.groupReports.picture = 'honest';
+  await report(1, toResult(true));
+  sim.tab(3).room.groupReports.picture = '\u0000'.repeat(maxPictureLength);
+  const before = [...storage.values()].join().length;
+  for (const attemptId of [1, 2, 3]) await report(3, { attemptId, ...toResult(true) });
+  const stored = [...storage.values()].join();
+  expect(stored.length - before).toBeLessThan(maxPictureChars);
+  expect(stored).toContain('honest');
+  expect(stored).toContain('\\u0000');
 });

@@ -1,9 +1,10 @@
 import type { Lab } from '../../../activities/lab/lab.js';
 import { findOutcome } from '../../../activities/lab/progress.js';
 import { maxGroupMembers } from '../../../api/seating.js';
-import type { GroupInfo, RoomInfo } from '../../../api/types.js';
+import type { GroupInfo } from '../../../api/types.js';
 import type { RoomSignals } from '../../../room/index.js';
 import {
+  type ClassInfo,
   findOrAppend,
   followRoom,
   type RecordedActivity,
@@ -16,6 +17,9 @@ import { collectResults, type GroupResult, type QuestionResults } from './result
 
 /** Number of a group's runs in one round after which only new verdicts are recorded. A forged report can invent runs. */
 export const maxRuns = 8;
+
+/** Number of stored characters that one group's pictures may take in a record. A full room's then fit in `localStorage`. */
+export const maxPictureChars = 32_000;
 
 type CurrentRun = Omit<RecordedRun, 'isDoubtful'> & { readonly round: number };
 
@@ -32,7 +36,7 @@ export function followGroupResults(room: RoomSignals): () => void {
   return followRoom(room, readReports, recordReports);
 }
 
-function readReports({ code, groupWork }: RoomInfo, groups: readonly GroupInfo[]): Reported | null {
+function readReports({ code, groupWork }: ClassInfo, groups: readonly GroupInfo[]): Reported | null {
   if (!groupWork?.assignment || !groups.some(({ report }) => report?.lab || report?.answers.length))
     return null;
   const { serial, activity } = groupWork.assignment;
@@ -85,7 +89,23 @@ function recordReports({ roomCode, serial, title, seats, questions, runs, isLab 
         if (current !== undefined) recordRun(recorded, current);
       }
     }
+    // Whichever group reports first, the questions have the same order.
+    activity.questions.sort((a, b) => (a.round ?? 0) - (b.round ?? 0));
+    for (const current of runs) limitPictures(activities, current);
   });
+}
+
+/** Drops a group's earliest pictures until the rest fit in its share. The picture of its current run stays. */
+function limitPictures(activities: readonly RecordedActivity[], { group, attemptId }: CurrentRun): void {
+  const own = activities
+    .flatMap(({ questions }) => questions.flatMap(({ runs }) => runs))
+    .filter((run) => run.group === group && run.picture !== null);
+  const current = own.findLast((run) => run.attemptId === attemptId);
+  let chars = JSON.stringify(current?.picture ?? '').length;
+  for (const run of own.toReversed().filter((each) => each !== current)) {
+    chars += JSON.stringify(run.picture).length;
+    if (chars > maxPictureChars) run.picture = null;
+  }
 }
 
 /** Updates a group's tally. It never loses answers, and after the group's first run it can only gain some. */

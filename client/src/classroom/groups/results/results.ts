@@ -99,9 +99,9 @@ function collectLessonResults(
       (group) => getStep(group) > i || group.report?.answers.some(({ question }) => question === key),
     );
     if (answer === undefined || asked === undefined) return [];
-    const nodes = listNodes(listNamesakes(lesson, asked.report?.lesson, asked.members), (id) =>
-      findName?.(id),
-    );
+    // The numbered wording is recorded for every group, so it must not depend on one group's report.
+    const namesakes = findName ? listNamesakes(lesson, asked.report?.lesson, asked.members) : [];
+    const nodes = listNodes(namesakes, (id) => findName?.(id));
     const names = new Map(
       nodes.map(({ id, name }, n) => [
         id,
