@@ -7,6 +7,7 @@ import {
   maxTraceDelayMs,
   type TraceEvent,
   takeFromSurplus,
+  trimQuietPeriod,
 } from '@quorate/runtime/trace';
 import type { TraceRules } from '../trace-rules.js';
 import { type DisplayClock, eventToLocalTime } from './clock.js';
@@ -252,6 +253,7 @@ export class TraceRecording {
     if (index > nextCount + unsettledTailLength) this.#checkpointAt({ ...clock, paused: false }, nextCount);
     for (const item of added) this.#account(item, 1);
     this.#forgetFloods();
+    this.#forgetQuiet();
     if (this.#weight > maxRecordedItems) this.#forgetOldest(clock);
     return delayMs;
   }
@@ -295,6 +297,16 @@ export class TraceRecording {
       return !isEvicted;
     });
     this.#checkpoints = this.#checkpoints.slice(0, 1);
+  }
+
+  /** No node changes in a quiet period, so a time in its removed middle shows the state from its start. */
+  #forgetQuiet(): void {
+    const { index, removed } = trimQuietPeriod(this.#items, ({ what }) =>
+      'event' in what ? what.event : undefined,
+    );
+    if (removed.length === 0) return;
+    for (const item of removed) this.#account(item, -1);
+    this.#checkpoints = this.#checkpoints.filter(({ count }) => count <= index);
   }
 
   #forgetOldest(clock: DisplayClock): void {

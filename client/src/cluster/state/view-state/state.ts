@@ -119,7 +119,7 @@ export const maxInFlightMessages = 2000;
 export const maxCompletedMessages = 1500;
 export const maxEventLogItems = 120;
 /**
- * Maximum number of recorded events. It covers one hour of nine tabs in slow motion, at about 28,000 events
+ * Maximum number of recorded events. It covers one active hour of nine tabs in slow motion, at about 28,000 events
  * per ten minutes. A large event counts as several (see `getTraceEventWeight`).
  */
 export const maxRecordedItems = 170_000;

@@ -8,6 +8,7 @@ import {
   sumTraceEventWeights,
   type TraceEvent,
   takeFromSurplus,
+  trimQuietPeriod,
 } from '@quorate/runtime/trace';
 import { nodeRunsServer, type RunEntry } from '../../state/document/document.js';
 
@@ -85,7 +86,8 @@ export class TraceEventBuffer {
   #append(events: readonly TraceEvent[]): void {
     if (events.length === 0) return;
     for (const event of events) this.#entries.push({ event, position: this.#totalCount++ });
-    this.#weight += sumTraceEventWeights(events);
+    const { removed } = trimQuietPeriod(this.#entries, ({ event }) => event);
+    this.#weight += sumTraceEventWeights(events) - sumTraceEventWeights(removed.map(({ event }) => event));
     // Evict in large batches; shifting once per event would take quadratic time.
     if (this.#weight > this.#maxWeight * 1.25) this.#evict();
     for (const listener of this.#listeners) listener(events);
