@@ -7,13 +7,13 @@ import { createCommands } from '../../src/room/api/commands.js';
 import { browserPageEnvironment } from '../../src/room/browser/page.js';
 import { checkDisplayName, Quorate } from '../../src/room/index.js';
 import { RoomSignals } from '../../src/room/room-signals.js';
-import { startUpkeep } from '../../src/room/upkeep/upkeep.js';
 import type { RoomConnection, RoomError, StoredIdentity } from '../../src/workbench/stores/connection.js';
 import {
   createSimulatedRoom,
   type SimulatedRoom,
   simulatedRoomCode,
 } from '../simulated-room/simulated-room.js';
+import { startSingleUpkeep } from '../simulated-room/single-upkeep.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 
 const hostIndex = 0;
@@ -32,7 +32,7 @@ const exampleNames = [
   '서연 Seoyeon',
 ];
 
-/** The cluster of a simulated room. All of its tabs share one virtual clock, on which the views are drawn. */
+/** The cluster of a simulated room, whose views are drawn on its page's virtual clock. */
 class VirtualTimeCluster extends LiveCluster {
   override readonly hasSharedClock = true;
   readonly #room: RoomSignals;
@@ -76,7 +76,7 @@ export class SimulatedConnection implements RoomConnection {
     this.#tabs = tabs;
     this.#studentIndex = studentIndex;
     this.quorate.enableCommands(createCommands);
-    this.quorate.enableUpkeep(startUpkeep);
+    this.quorate.enableUpkeep(startSingleUpkeep);
   }
 
   /** The simulated room. Throws if this tab has not entered it yet. */

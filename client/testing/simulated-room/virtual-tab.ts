@@ -30,7 +30,6 @@ import { authoring } from '../../src/room/state/changes/apply-change.js';
 import { signFirstDocumentVersion } from '../../src/room/state/document/sign-document.js';
 import { RoomGossipOverlay } from '../../src/room/transport/control-plane/room-overlay.js';
 import { issueTicket, signTicket } from '../../src/room/upkeep/issue-ticket.js';
-import { startUpkeep } from '../../src/room/upkeep/upkeep.js';
 import { createFakeSignature } from '../net/virtual-identity.js';
 import type { VirtualConnection } from '../net/virtual-network.js';
 import { createFakeKeyPair } from '../node/virtual-ports.js';
@@ -38,6 +37,7 @@ import type { ProgramLoader } from '../node/virtual-worker.js';
 import { type SimulatedInfrastructure, VirtualPagePorts } from './page-ports.js';
 import { SimulatedPageScheduler } from './page-scheduler.js';
 import type { VirtualServerConnection } from './simulated-signaling-server.js';
+import { startSingleUpkeep } from './single-upkeep.js';
 
 const noSecrets = {
   byzantine: emptyByzantineRecords,
@@ -263,7 +263,7 @@ export class VirtualTab {
     });
     const quorate = new Quorate();
     quorate.enableCommands(createCommands);
-    quorate.enableUpkeep(startUpkeep);
+    quorate.enableUpkeep(startSingleUpkeep);
     this.#page = { scheduler, ports, events, connections, mesh, room, quorate, serverConnection };
     room.trace.setScope(this.tracedNodes);
     relay.disconnected.delete(this.id);
