@@ -76,7 +76,7 @@ const layers = {
   'client/src/room/state/': [['document'], ['changes'], ['replication']],
   'client/src/room/members/': [['tabs'], ['admission']],
   'client/src/room/transport/': [['control-plane'], ['tunnels'], ['links']],
-  'client/src/room/observation/': [['monitor'], ['trace']],
+  'client/src/room/observation/': [['monitor'], ['trace'], ['nodes']],
   'client/src/room/node/': [['data-plane'], ['remote-commands'], ['byzantine', 'quotas']],
   'client/src/room/upkeep/': [['spares'], ['runs']],
 };

@@ -117,8 +117,8 @@ export type ClusterStatus = {
   readonly role: string | null;
   readonly epoch: number;
   /**
-   * The leader that this node follows or, for a non-voter, the current leader. Null if that node has crashed
-   * or left. A deposed leader reports its successor, even before its protocol has learned of it.
+   * The cluster's leader, as the headline names it: the node that is up and leads the latest epoch that has had a
+   * leader. Null if there is none, or if this page does not know its state. This tab's own node may still follow another.
    */
   readonly leader: string | null;
   readonly lastIndex: number;

@@ -16,6 +16,7 @@ import type {
   RunControlApi,
   SafetyReport,
 } from '../api/types.js';
+import type { NodeTable } from '../room/observation/nodes/node-table.js';
 
 /**
  * A set of nodes that run a protocol: on real tabs, in a simulation or in a recording. Every cluster can be
@@ -41,6 +42,8 @@ export interface Cluster {
   readNodeClocks?(): ReadonlyMap<string, number> | undefined;
   /** Returns the current status, without the delay of `status`. */
   readStatus(): ClusterStatus;
+  /** Returns what this page knows about each node of a run, without any delay. It is empty unless that run is displayed. */
+  readNodes(run: string | null): NodeTable;
   /** Returns the result of checking the displayed run's invariants, or null if nothing has been checked. */
   safety(): SafetyReport | null;
   /** Returns the trace events so far, skipping the first `since`. See `ClusterStatus.traceCursor`. */
@@ -136,6 +139,7 @@ export function withoutControl(cluster: Cluster): Cluster {
     nowMs: () => cluster.nowMs(),
     readNodeClocks: () => cluster.readNodeClocks?.(),
     readStatus: () => cluster.readStatus(),
+    readNodes: (run) => cluster.readNodes(run),
     safety: () => cluster.safety(),
     trace: (since) => cluster.trace(since),
     onTrace: (listener) => cluster.onTrace(listener),

@@ -3,6 +3,7 @@ import type { TraceEvent } from '@quorate/runtime/trace';
 import type { ClusterStatus, SafetyReport } from '../api/types.js';
 import { wallNowMs } from '../browser/wall-clock.js';
 import type { RoomSignals } from '../room/index.js';
+import { emptyNodeTable, type NodeTable } from '../room/observation/nodes/node-table.js';
 import type { Cluster, ClusterControl } from './cluster.js';
 
 const none: readonly never[] = [];
@@ -54,6 +55,10 @@ export class LiveCluster implements Cluster {
 
   readStatus(): ClusterStatus {
     return this.#room.api.status();
+  }
+
+  readNodes(run: string | null): NodeTable {
+    return this.#room.followed?.nodes.read(run) ?? emptyNodeTable;
   }
 
   safety(): SafetyReport | null {

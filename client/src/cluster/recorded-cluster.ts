@@ -3,8 +3,14 @@ import { findManifest } from '@quorate/protocols/manifest';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import type { ClusterStatus, NodeInfo, SafetyReport } from '../api/types.js';
 import { wallNowMs } from '../browser/wall-clock.js';
-import { idleStatus, ObservedRun } from '../room/observation/monitor/observed-run.js';
 import { SafetyMonitor } from '../room/observation/monitor/safety-monitor.js';
+import { emptyNodeTable, type NodeTable, reduceOwnTrace } from '../room/observation/nodes/node-table.js';
+import {
+  findReportedMembership,
+  getObservedStatus,
+  idleStatus,
+  listSummaries,
+} from '../room/observation/nodes/run-status.js';
 import type { Cluster } from './cluster.js';
 import { isTraceEvent, type RecordedRun } from './recordings/recorded-run.js';
 
@@ -20,15 +26,20 @@ export class RecordedCluster implements Cluster {
   readonly control = null;
   readonly rewind = null;
   readonly #events: readonly TraceEvent[];
+  readonly #table: NodeTable;
   readonly #safety: SafetyReport | null;
 
   /** Pass null for a cluster without nodes, which is displayed until a recording has been opened. */
   constructor(recorded: RecordedRun | null) {
     const events = recorded?.events.filter(isTraceEvent) ?? [];
     this.#events = events;
+    this.#table = reduceOwnTrace(
+      emptyNodeTable,
+      events.filter(({ run }) => run === recorded?.run),
+    );
     this.#safety = recorded === null ? null : checkSafety(recorded, events);
     this.nodes = signal(Object.entries(recorded?.names ?? {}).map(([id, name]) => describeNode(id, name)));
-    this.status = signal(recorded === null ? idleStatus : finalStatus(recorded, events));
+    this.status = signal(recorded === null ? idleStatus : finalStatus(recorded, this.#table, events.length));
   }
 
   nowMs(): number {
@@ -37,6 +48,10 @@ export class RecordedCluster implements Cluster {
 
   readStatus(): ClusterStatus {
     return this.status.peek();
+  }
+
+  readNodes(run: string | null): NodeTable {
+    return run === this.status.peek().run ? this.#table : emptyNodeTable;
   }
 
   safety(): SafetyReport | null {
@@ -55,21 +70,21 @@ export class RecordedCluster implements Cluster {
 
 function finalStatus(
   { run, protocol, options, voters }: RecordedRun,
-  events: readonly TraceEvent[],
+  table: NodeTable,
+  traceCursor: number,
 ): ClusterStatus {
-  const observed = new ObservedRun(run, '', () => true);
-  for (const event of events) observed.addEvent(event);
+  const membership = findReportedMembership(table, voters);
   return {
     ...idleStatus,
-    ...observed.clusterStatus(null),
-    ...observed.membership(voters),
+    ...getObservedStatus(table, null, membership),
+    ...membership,
     protocol,
     options,
     run,
     running: true,
-    nodes: observed.nodes(),
+    nodes: listSummaries(table),
     paused: true,
-    traceCursor: events.length,
+    traceCursor,
   };
 }
 

@@ -11,6 +11,8 @@ import { ByzantineController } from './node/byzantine/byzantine-controller.js';
 import { DataPlane } from './node/data-plane/data-plane.js';
 import { QuotaReports } from './node/quotas/quota-reports.js';
 import { RemoteCommands } from './node/remote-commands/remote-commands.js';
+import { findLeader } from './observation/nodes/leader.js';
+import { NodeMonitor } from './observation/nodes/node-monitor.js';
 import { TraceExchange } from './observation/trace/trace-exchange.js';
 import type { RoomOptions } from './room-options.js';
 import { RoomSaver } from './room-saver.js';
@@ -38,7 +40,7 @@ export type RoomComponents = Readonly<ReturnType<typeof createRoomComponents>>;
  */
 export function createRoomComponents(options: RoomOptions) {
   const { self, code, identity, admission, mesh, maxFullMeshSize, createTunnelMesh, createNode } = options;
-  const { scheduler, verify, isHidden } = options.page;
+  const { scheduler, verify, isHidden, wallMs } = options.page;
   const changed = new Listeners<[]>();
   const flashed = new Listeners<[node: NodeId, serial: number]>();
 
@@ -59,6 +61,7 @@ export function createRoomComponents(options: RoomOptions) {
   const records = new SignedRecords(services);
   const antiEntropy = new AntiEntropy({ ...services, records });
   const trace = new TraceExchange({ ...services, room: code, verify, isHidden });
+  const nodes = new NodeMonitor({ ...services, trace, wallMs });
   const isOverdue = (node: NodeId): boolean => trace.isSummaryOverdue(node);
   const tunnels = new Tunnels({ ...services, createTunnelMesh, isOverdue });
   const topology = new RoomTopology(self, code, controlPlane.overlay, maxFullMeshSize);
@@ -80,10 +83,7 @@ export function createRoomComponents(options: RoomOptions) {
   document.room.onRejected((from, code, message) =>
     controlPlane.refuse(from, { plane: 'document', code, message }),
   );
-  trace.summaries.on((events) => {
-    for (const event of events)
-      if (event.type === 'state' && event.observation.leader === event.node) links.setLeader(event.node);
-  });
+  nodes.onChange(() => links.setLeader(findLeader(nodes.read(document.ownRun?.id))));
   roster.onForget((node) => trace.forget(node));
   admission.onChange(() => presence.forgetRevoked(admission.policy.removed));
   controlPlane.overlay.onRequestedPeersChange(() => links.updateSoon());
@@ -97,6 +97,7 @@ export function createRoomComponents(options: RoomOptions) {
   return {
     ...services,
     flashed,
+    nodes,
     roundTrips: new RoundTrips(services),
     admitted,
     saver,

@@ -124,7 +124,7 @@ export class RoomSignals {
     let busyUntilMs = 0;
     const readEveryMs = (): number => (scheduler.now() < busyUntilMs ? maxTraceDelayMs : statusEveryMs);
     const reading = new Throttle(ifVisible(read), readEveryMs, scheduler);
-    const { buffer, summaries } = room.trace;
+    const { buffer } = room.trace;
     let progress = '';
     room.onChange(
       ifVisible(() => {
@@ -133,7 +133,7 @@ export class RoomSignals {
         (progress === previous ? refreshing : advancing).request();
       }),
     );
-    summaries.on(ifVisible(() => reading.request()));
+    room.nodes.onChange(ifVisible(() => reading.request()));
     room.page.onVisibility(() => refreshing.request());
     // No trace events arrive while the page is hidden, unless a script has asked for them.
     buffer.on((events) => {

@@ -56,6 +56,8 @@ export class Room {
   readonly links: RoomLinks;
   readonly roundTrips: RoomComponents['roundTrips'];
   readonly trace: TraceExchange;
+  /** What this page knows about each node of the run in view. */
+  readonly nodes: RoomComponents['nodes'];
   readonly byzantine: ByzantineController;
   readonly answers: PollAnswers;
   readonly groupSync: GroupSync;
@@ -97,6 +99,8 @@ export class Room {
     this.links = components.links;
     this.roundTrips = components.roundTrips;
     this.trace = components.trace;
+    this.nodes = components.nodes;
+    this.onStop(() => this.nodes.stop());
     this.byzantine = components.byzantine;
     this.answers = components.answers;
     this.groupSync = components.groupSync;

@@ -10,14 +10,19 @@ import type {
   SafetyReport,
 } from '../../api/types.js';
 import { EvidenceLog } from '../../room/observation/monitor/evidence-log.js';
-import { emptyObservedStatus, ObservedRun } from '../../room/observation/monitor/observed-run.js';
 import { type MonitoredRun, SafetyMonitor } from '../../room/observation/monitor/safety-monitor.js';
+import { emptyNodeTable, type NodeTable, reduceOwnTrace } from '../../room/observation/nodes/node-table.js';
+import {
+  findReportedMembership,
+  getObservedStatus,
+  listSummaries,
+} from '../../room/observation/nodes/run-status.js';
 import { simulatedRoomCode } from './simulated-run.js';
 
 /** Derives the status, the safety verdicts and the evidence of a simulated run, as a tab does in a room. */
 export class RunObserver {
   readonly run: MonitoredRun;
-  readonly observed: ObservedRun;
+  #table: NodeTable = emptyNodeTable;
   readonly #cluster: InteractiveCluster;
   readonly #self: NodeId;
   readonly #safety: SafetyMonitor;
@@ -32,9 +37,6 @@ export class RunObserver {
     this.#decided = new Map(previous === undefined ? [] : previous.#decided);
     const { run: id, protocol, protocolOptions, voters } = cluster.options;
     this.run = { id, protocol: protocol.name, options: omitLimits(protocolOptions, protocol.limits), voters };
-    this.observed = new ObservedRun(id, self, (node) =>
-      cluster.nodes.some((each) => each.id === node && each.up),
-    );
     this.#cluster = cluster;
     this.#self = self;
     this.#safety = new SafetyMonitor(this.run);
@@ -51,25 +53,29 @@ export class RunObserver {
   }
 
   addEvents(events: readonly TraceEvent[]): void {
-    for (const event of events) {
-      if (event.run !== this.run.id) continue;
-      this.observed.addEvent(event);
+    const own = events.filter(({ run }) => run === this.run.id);
+    this.#table = reduceOwnTrace(this.#table, own);
+    for (const event of own) {
       this.#safety.addEvent(event, event.wallMs);
-      if (event.type === 'crashed' && event.node === this.#self) this.observed.forgetOwn();
       if (event.type === 'evidence' || event.type === 'claims') this.#evidence.addEvents([event]);
       if (event.type === 'applied' && event.instance === serverInstanceName)
         this.#applied.set(event.node, [event.last, event.digest]);
     }
   }
 
+  /** Returns the table of nodes. A simulated node's trace reports its crash, so the trace is the only input. */
+  readNodes(): NodeTable {
+    return this.#table;
+  }
+
   status(traceCursor: number): ClusterStatus {
     const [cluster, { id, protocol, options, voters }] = [this.#cluster, this.run];
-    const membership = this.observed.membership(voters);
+    const membership = findReportedMembership(this.#table, voters);
     const running = cluster.node(this.#self).up;
     return {
       ...membership,
       newcomers: [],
-      ...(running ? this.observed.memberStatus(membership) : emptyObservedStatus),
+      ...getObservedStatus(this.#table, this.#self, membership),
       digest: running ? (this.#applied.get(this.#self)?.[1] ?? null) : null,
       protocol,
       options,
@@ -104,7 +110,7 @@ export class RunObserver {
   }
 
   #summaries(): ClusterStatus['nodes'] {
-    const summaries = Object.entries(this.observed.nodes()).map(([node, { observation }]) => {
+    const summaries = Object.entries(listSummaries(this.#table)).map(([node, { observation }]) => {
       const { recentCommands = this.#decided.get(node) ?? [], tally = [] } =
         this.#cluster.node(node).runtime?.run(this.run.id) ?? {};
       this.#decided.set(node, recentCommands);

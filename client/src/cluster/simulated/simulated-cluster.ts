@@ -9,7 +9,8 @@ import type {
   SafetyReport,
 } from '../../api/types.js';
 import { yieldToEventLoop } from '../../browser/event-loop.js';
-import { idleStatus } from '../../room/observation/monitor/observed-run.js';
+import { emptyNodeTable, type NodeTable } from '../../room/observation/nodes/node-table.js';
+import { idleStatus } from '../../room/observation/nodes/run-status.js';
 import type { Cluster, ClusterControl, ClusterRewind, RunIdentity } from '../cluster.js';
 import { createControl } from './control.js';
 import type { SimulatedNodes, SimulatedRun } from './simulated-run.js';
@@ -85,6 +86,11 @@ export class SimulatedCluster implements Cluster {
 
   readStatus(): ClusterStatus {
     return this.#simulation.status();
+  }
+
+  readNodes(run: string | null): NodeTable {
+    const observer = this.#simulation.active?.observer;
+    return observer?.run.id === run ? observer.readNodes() : emptyNodeTable;
   }
 
   safety(): SafetyReport | null {

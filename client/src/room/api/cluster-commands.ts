@@ -16,7 +16,8 @@ import type {
 } from '../../api/types.js';
 import { parseSpeed, requireProtocol, validateStepInput, validateVoters } from '../../api/validation.js';
 import type { RequestOutcome } from '../../node/index.js';
-import { type ActiveRunObserver, getRunMembership } from '../observation/monitor/observed-run.js';
+import { findLeader } from '../observation/nodes/leader.js';
+import { getRunMembership } from '../observation/nodes/run-status.js';
 import type { Room } from '../room.js';
 import { assertNothingRunning } from '../state/changes/activity-checks.js';
 import type { DocumentChange } from '../state/changes/changes.js';
@@ -47,16 +48,10 @@ import type { RoomApiPreconditions } from './preconditions.js';
 export class ClusterCommands {
   readonly #preconditions: RoomApiPreconditions;
   readonly #breakpoints: Pick<BreakpointsApi, 'clear'>;
-  readonly #getObserved: () => ActiveRunObserver | null;
 
-  constructor(
-    preconditions: RoomApiPreconditions,
-    breakpoints: Pick<BreakpointsApi, 'clear'>,
-    getObserved: () => ActiveRunObserver | null,
-  ) {
+  constructor(preconditions: RoomApiPreconditions, breakpoints: Pick<BreakpointsApi, 'clear'>) {
     this.#preconditions = preconditions;
     this.#breakpoints = breakpoints;
-    this.#getObserved = getObserved;
   }
 
   async start(given: StartOptions): Promise<string> {
@@ -105,7 +100,7 @@ export class ClusterCommands {
 
   /** Changes the set of voters. Cancels the change if it stalls because a required tab has closed. */
   async #changeVoters(room: Room, run: RunEntry, voters: readonly string[]): Promise<void> {
-    const before = getRunMembership(run, this.#getObserved()?.of(run.id) ?? null).voters;
+    const before = getRunMembership(run, room.nodes.read(run.id)).voters;
     const newcomers = voters.filter((id) => !before.includes(id));
     const cancel = (): void => {
       // The original request reports whether it was cancelled or had progressed too far.
@@ -224,7 +219,8 @@ export class ClusterCommands {
     const { room, run } = this.#preconditions.requireRunControl(runId);
     const step = validateStepInput(next);
     if ('until' in step) {
-      const committed = this.#getObserved()?.of(run.id)?.committed ?? 0;
+      const states = [...room.nodes.read(run.id).values()];
+      const committed = Math.max(0, ...states.map(({ observation }) => observation?.commitIndex ?? 0));
       return changeRoomDocument(room, {
         kind: 'pause',
         run: run.id,
@@ -249,7 +245,7 @@ export class ClusterCommands {
     if (room.nodeHandle === null)
       throw new QuorateError('watching', 'This page is an observer and has no node to send from.');
     if (!isParticipant(room.document, room.self)) {
-      const leader = () => this.#getObserved()?.of(run.id)?.clusterStatus(null).leader ?? null;
+      const leader = () => findLeader(room.nodes.read(run.id));
       return sendNodeCommand(room, await waitForLeader(room, run, leader), control(run, action));
     }
     room.links.ensureServerLinks();

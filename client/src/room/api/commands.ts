@@ -1,4 +1,3 @@
-import type { ActiveRunObserver } from '../observation/monitor/observed-run.js';
 import { readClusterStatus } from '../upkeep/runs/status.js';
 import { RoomBreakpointsApi } from './breakpoints.js';
 import { RoomByzantineApi } from './byzantine.js';
@@ -13,23 +12,17 @@ import { RoomRequests } from './requests.js';
 export type Commands = ReturnType<typeof createCommands>;
 
 /** Creates the asynchronous methods that change a room or its cluster. They are not in the first download. */
-export function createCommands(
-  preconditions: RoomApiPreconditions,
-  getObserved: () => ActiveRunObserver | null,
-) {
+export function createCommands(preconditions: RoomApiPreconditions) {
   const byzantine = new RoomByzantineApi(preconditions);
   const breakpoints = new RoomBreakpointsApi(preconditions);
   return {
     byzantine,
     breakpoints,
-    cluster: new ClusterCommands(preconditions, breakpoints, getObserved),
+    cluster: new ClusterCommands(preconditions, breakpoints),
     faults: new RoomFaultsApi(preconditions, byzantine),
-    groups: new RoomGroupsApi(preconditions, () => readClusterStatus(preconditions.room, getObserved())),
+    groups: new RoomGroupsApi(preconditions, () => readClusterStatus(preconditions.room)),
     members: createMembersApi(preconditions),
     polls: new RoomPollsApi(preconditions),
-    requests: new RoomRequests(
-      preconditions,
-      () => readClusterStatus(preconditions.room, getObserved()).leader,
-    ),
+    requests: new RoomRequests(preconditions, () => readClusterStatus(preconditions.room).leader),
   };
 }

@@ -14,11 +14,10 @@ import type {
   RoomInfo,
   SafetyReport,
 } from '../../api/types.js';
-import { ActiveRunObserver } from '../observation/monitor/observed-run.js';
 import type { Room } from '../room.js';
 import { checkDocumentChangePermission } from '../state/changes/change-rules.js';
 import { createPermissionDeniedError } from '../state/changes/permissions.js';
-import { getCurrentKey, listDistrusted } from '../state/document/replaced-keys.js';
+import { getCurrentKey } from '../state/document/replaced-keys.js';
 import { findSpare, listSpares } from '../state/document/spares.js';
 import { readClusterStatus } from '../upkeep/runs/status.js';
 import type { startUpkeep } from '../upkeep/upkeep.js';
@@ -121,7 +120,6 @@ export class Quorate implements QuorateApi {
   readonly propose: QuorateApi['propose'] = this.#watched(this.client.propose);
   readonly history: QuorateApi['history'] = this.client.history;
   readonly offerCode = this.#defer('requests', 'offerCode');
-  #observed: ActiveRunObserver | null = null;
   #commands: Commands | null = null;
   #startUpkeep: typeof startUpkeep | null = null;
   #upkeep: ReturnType<typeof startUpkeep> | undefined;
@@ -134,12 +132,12 @@ export class Quorate implements QuorateApi {
     if (this.#startUpkeep !== null) return;
     this.#startUpkeep = start;
     const { room } = this.#preconditions;
-    if (room !== null && this.#observed !== null) this.#upkeep = start(room, this.#observed);
+    if (room !== null) this.#upkeep = start(room);
   }
 
   /** Provides the commands, which are not in the first download. An earlier call of a command loads them. */
   enableCommands(create: typeof createCommands): Commands {
-    this.#commands ??= create(this.#preconditions, () => this.#observed);
+    this.#commands ??= create(this.#preconditions);
     return this.#commands;
   }
 
@@ -147,18 +145,7 @@ export class Quorate implements QuorateApi {
   attach(room: Room): void {
     this.#preconditions.room = room;
     this.#commands?.requests.clearHistory();
-    const observed = new ActiveRunObserver(room.self, (node) => room.isUp(node));
-    this.#observed = observed;
-    this.#upkeep = this.#startUpkeep?.(room, observed);
-    const { summaries } = room.trace;
-    const observe = (events: readonly TraceEvent[]): void => observed.addEvents(events, room.runInView?.id);
-    observe(summaries.events());
-    summaries.on(observe);
-    // A restarted node recovers from disk, so discard the crashed incarnation's state.
-    room.onChange(() => {
-      if (room.nodeHandle?.alive === false) observed.current?.forgetOwn();
-      for (const node of listDistrusted(room.document)) observed.current?.forget(node);
-    });
+    this.#upkeep = this.#startUpkeep?.(room);
   }
 
   /** Returns a function that calls a command, and first loads the commands if necessary. */
@@ -224,7 +211,7 @@ export class Quorate implements QuorateApi {
   }
 
   status(): ClusterStatus {
-    return readClusterStatus(this.#preconditions.room, this.#observed);
+    return readClusterStatus(this.#preconditions.room);
   }
 
   safety(runId?: string): SafetyReport | null {

@@ -1,7 +1,8 @@
 import { hasPendingRequest, maxToleratedCrashes, type Observation } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import type { GroupReport, GroupRunReport } from '../../api/types.js';
-import { type ActiveRunObserver, getRunMembership } from '../observation/monitor/observed-run.js';
+import { findCurrentState, type NodeTable, type StateEvent } from '../observation/nodes/node-table.js';
+import { getObservedStatus, getRunMembership } from '../observation/nodes/run-status.js';
 import type { Room } from '../room.js';
 import { isRunSecret } from '../state/document/breakpoints.js';
 import type { RunEntry } from '../state/document/document.js';
@@ -15,13 +16,11 @@ type Condition = keyof GroupReport['durationsMs'];
  */
 export class GroupReportBuilder {
   readonly #room: Room;
-  readonly #observed: ActiveRunObserver;
   /** The conditions that hold, with the time since which each has held in the same situation. */
   readonly #onsets = new Map<Condition, { readonly situation: string; readonly atMs: number }>();
 
-  constructor(room: Room, observed: ActiveRunObserver) {
+  constructor(room: Room) {
     this.#room = room;
-    this.#observed = observed;
   }
 
   /** Returns null if this tab has no group. `fingerprint` stays the same while only time passes. */
@@ -51,9 +50,9 @@ export class GroupReportBuilder {
 
   #describeRun(run: RunEntry, isFree: boolean): GroupRunReport {
     const { id, protocol, paused, speed } = run;
-    const seen = this.#observed.of(id);
-    const { voters } = getRunMembership(run, seen);
-    const { leader = null, epoch = 0 } = seen?.clusterStatus(null) ?? {};
+    const table = this.#room.nodes.read(id);
+    const membership = getRunMembership(run, table);
+    const [{ voters }, { leader, epoch }] = [membership, getObservedStatus(table, null, membership)];
     const proven = [...this.#room.trace.evidence.provenByzantineNodes(id)];
     const revealed = run.revealed.flatMap(({ node, ended }) => (ended ? [] : node));
     // As in the cluster view, evidence exposes its signer only once agreement is violated.
@@ -65,7 +64,7 @@ export class GroupReportBuilder {
       isAgreementViolated: isFree && run.isAgreementViolated,
       hasEquivocation: isFree && proven.length > 0,
       byzantineNodes: isFree ? voters.filter((node) => exposed.includes(node)) : [],
-      decided: isFree && !run.isAgreementViolated ? (seen?.decided() ?? []) : [],
+      decided: isFree && !run.isAgreementViolated ? listDecided(table) : [],
     };
   }
 
@@ -98,8 +97,8 @@ export class GroupReportBuilder {
 
   /** Returns the latest states of the voters that are up. */
   #observe(run: string, voters: readonly string[]): readonly Observation[] {
-    const summaries = this.#observed.of(run)?.nodes() ?? {};
-    return voters.flatMap((node) => (this.#room.isUp(node) ? (summaries[node]?.observation ?? []) : []));
+    const table = this.#room.nodes.read(run);
+    return voters.flatMap((node) => findCurrentState(table, node) ?? []);
   }
 
   /** Returns for how long a condition has held without a change of `context`, or null if it does not hold. */
@@ -115,4 +114,12 @@ export class GroupReportBuilder {
     this.#onsets.set(condition, { situation, atMs });
     return Math.round(nowMs - atMs);
   }
+}
+
+/** Returns the latest commands of the node that has committed or delivered the most, even if that node has since left. */
+function listDecided(table: NodeTable): readonly string[] {
+  const count = ({ observation: { commitIndex, detail } }: StateEvent): number =>
+    commitIndex + Number(detail['delivered'] ?? 0);
+  const reported = [...table.values()].flatMap(({ summary }) => (summary?.decided?.length ? summary : []));
+  return reported.sort((one, other) => count(other) - count(one))[0]?.decided ?? [];
 }

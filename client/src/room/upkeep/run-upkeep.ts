@@ -1,14 +1,16 @@
-import { hasPendingRequest, isLeader, type NodeId } from '@quorate/protocols/core';
+import { hasPendingRequest, type NodeId } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import { Throttle } from '@quorate/runtime/util';
 import { QuorateError } from '../../api/error.js';
 import { findVoterSetWithoutMajority, isLinkCut } from '../../api/majorities.js';
+import { findLeader, listClaimants } from '../observation/nodes/leader.js';
+import type { NodeTable } from '../observation/nodes/node-table.js';
 import {
-  type ActiveRunObserver,
+  getObservedStatus,
   getRunMembership,
+  listSummaries,
   type ObservedMembership,
-  type ObservedRun,
-} from '../observation/monitor/observed-run.js';
+} from '../observation/nodes/run-status.js';
 import type { Room } from '../room.js';
 import type { DocumentChange } from '../state/changes/changes.js';
 import type { RoomDocument, RunEntry } from '../state/document/document.js';
@@ -35,7 +37,7 @@ const waitMs = {
 /** The difference between a run's voters and the table. */
 type Plan = {
   readonly run: RunEntry;
-  readonly seen: ObservedRun | null;
+  readonly seen: NodeTable;
   readonly membership: ObservedMembership;
   /** The people who should be voters now. One who cannot catch up would block the others, and is added later. */
   readonly people: readonly NodeId[];
@@ -55,7 +57,6 @@ type Plan = {
  */
 export class RunUpkeep {
   readonly #room: Room;
-  readonly #observed: ActiveRunObserver;
   readonly #checking: Throttle;
   /** True while a change to the document or a request for spares is in progress. */
   #isBusy = false;
@@ -66,9 +67,8 @@ export class RunUpkeep {
   #request: { readonly leadership: string; readonly voters: readonly NodeId[]; isDone: boolean } | null =
     null;
 
-  constructor(room: Room, observed: ActiveRunObserver) {
+  constructor(room: Room) {
     this.#room = room;
-    this.#observed = observed;
     this.#checking = new Throttle(
       () => this.#check(),
       () => waitMs.check,
@@ -82,7 +82,7 @@ export class RunUpkeep {
       if (isFreeCluster(room.document)) this.#checking.request();
     };
     room.onChange(follow);
-    room.trace.summaries.on(follow);
+    room.nodes.onChange(follow);
     follow();
   }
 
@@ -118,10 +118,10 @@ export class RunUpkeep {
 
   #plan(run: RunEntry): Plan {
     const room = this.#room;
-    const seen = this.#observed.of(run.id);
+    const seen = room.nodes.read(run.id);
     const membership = getRunMembership(run, seen);
     const voters = membership.incoming.length > 0 ? membership.incoming : membership.voters;
-    const leader = seen?.clusterStatus(null).leader ?? null;
+    const leader = findLeader(seen);
     const canChange = findManifest(run.protocol)?.voters.canChange === true;
     const canCatchUp = (node: NodeId): boolean => room.isUp(node) && !isLinkCut(run.faults, leader, node);
     const people = listPeople(room).filter(
@@ -174,7 +174,7 @@ export class RunUpkeep {
     const room = this.#room;
     if (findManifest(run.protocol)?.voters.canChange !== true) return true;
     if (joined.length + left.length + missingSpares === 0 && membership.incoming.length === 0) return false;
-    const summaries = seen?.nodes() ?? {};
+    const summaries = listSummaries(seen);
     // Every committed entry is in the log of some member of a majority.
     const isEmpty =
       Object.values(summaries).every(({ observation }) => observation.lastIndex === 0) &&
@@ -207,7 +207,7 @@ export class RunUpkeep {
   /** Returns whether a new run should still wait for a command that is in flight or has just completed. */
   #awaitsCommand({ id }: RunEntry): boolean {
     const [room, difference, nowMs] = [this.#room, this.#difference, this.#nowMs];
-    const summaries = Object.entries(this.#observed.of(id)?.nodes() ?? {});
+    const summaries = Object.entries(listSummaries(room.nodes.read(id)));
     if (summaries.some(([node, { observation }]) => room.isUp(node) && hasPendingRequest(observation)))
       difference.pendingAtMs = nowMs;
     return nowMs - difference.pendingAtMs < waitMs.outcome && nowMs - difference.sinceMs < waitMs.command;
@@ -229,7 +229,7 @@ export class RunUpkeep {
   #reconfigure(plan: Plan): void {
     const { run, seen, membership, people } = plan;
     const { voters, incoming, learners } = membership;
-    const { leader = null, epoch = 0 } = seen?.clusterStatus(null) ?? {};
+    const { leader, epoch } = getObservedStatus(seen, null, membership);
     // The leader completes joint consensus by itself.
     if (leader === null || incoming.length > 0) return;
     if (findVoterSetWithoutMajority(membership, (node) => this.#room.isUp(node)) !== null) return;
@@ -268,14 +268,10 @@ export class RunUpkeep {
   #retire({ run, seen, membership: { voters, learners } }: Plan, target: readonly NodeId[]): void {
     const room = this.#room;
     const nodes = listActiveServers(run).filter((node) => ![...target, ...listPeople(room)].includes(node));
-    const isLeading = (node: NodeId): boolean => {
-      const observation = seen?.nodes()[node]?.observation;
-      return observation !== undefined && room.isUp(node) && isLeader(node, observation);
-    };
     // Another request has changed the configuration since.
     if (learners.length > 0 || !areSameNodes(voters, target)) this.#request = null;
     // A removed leader first transfers its leadership.
-    else if (nodes.length > 0 && !nodes.some(isLeading))
+    else if (nodes.length > 0 && !listClaimants(seen).some((node) => nodes.includes(node)))
       this.#change({ kind: 'retireServers', run: run.id, nodes });
   }
 

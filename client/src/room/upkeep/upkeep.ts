@@ -5,7 +5,6 @@ import { Throttle } from '@quorate/runtime/util';
 import { getCommandWaitReason } from '../../api/majorities.js';
 import { formsStudyGroup } from '../../api/seating.js';
 import type { SafetyReport } from '../../api/types.js';
-import type { ActiveRunObserver } from '../observation/monitor/observed-run.js';
 import { listAgreementViolations, SafetyMonitor } from '../observation/monitor/safety-monitor.js';
 import type { Room } from '../room.js';
 import { nodeRunsServer, type RunEntry } from '../state/document/document.js';
@@ -37,14 +36,14 @@ type Upkeep = {
  * Starts a room's background work, which a tab does not need in order to join: checking invariants, beginning with
  * the stored trace, and maintaining and reporting on groups.
  */
-export function startUpkeep(room: Room, observed: ActiveRunObserver): Upkeep {
-  const reports = new GroupReportBuilder(room, observed);
+export function startUpkeep(room: Room): Upkeep {
+  const reports = new GroupReportBuilder(room);
   room.groupReports.buildReport = () => reports.build();
   new SpareKeeper(room).start();
   requestMissingRecords(room);
   maintainGroups(room);
   reaffirmAfterBreaks(room);
-  new RunUpkeep(room, observed).start();
+  new RunUpkeep(room).start();
 
   let safety: SafetyMonitor | undefined;
   const { buffer, evidence } = room.trace;
@@ -65,7 +64,7 @@ export function startUpkeep(room: Room, observed: ActiveRunObserver): Upkeep {
   };
   announceViolations(room, getVerdict);
   const watchdog = new QuorumWatchdog(room.page.scheduler, () =>
-    getCommandWaitReason(readClusterStatus(room, observed), room.info().tabs, room.run?.faults),
+    getCommandWaitReason(readClusterStatus(room), room.info().tabs, room.run?.faults),
   );
   return { getVerdict, watchdog };
 }

@@ -74,24 +74,6 @@ export function isLeader(node: NodeId, { leader }: Pick<Observation, 'leader'>):
   return leader === node;
 }
 
-/**
- * Returns the cluster's current leader, given the states of the running nodes. This is the leader of the
- * highest epoch that has had one, or null if it is not running. If the leader's own state is out of
- * date, the other nodes' states identify it.
- */
-export function findLeader(
-  running: Iterable<readonly [NodeId, Pick<Observation, 'leader' | 'epoch' | 'votesNeeded'>]>,
-): NodeId | null {
-  // Ignore epochs that have been requested but not started, because they do not depose a leader.
-  const settled = [...running].filter(([, { votesNeeded }]) => votesNeeded === undefined);
-  const highest = Math.max(0, ...settled.flatMap(([, { epoch, leader }]) => (leader === null ? [] : epoch)));
-  const newest = settled.filter(([, { epoch }]) => epoch === highest);
-  const own = newest.find(([node, observation]) => isLeader(node, observation));
-  if (own !== undefined) return own[0];
-  const older = settled.filter(([, { epoch }]) => epoch < highest).map(([node]) => node);
-  return newest.find(([, { leader }]) => leader !== null && older.includes(leader))?.[1].leader ?? null;
-}
-
 /** Returns whether a server has a request or an entry that it does not know to be committed. */
 export function hasPendingRequest({ lastIndex, commitIndex, detail }: Observation): boolean {
   // PBFT and Multi-Paxos append a request to the log only once it is committed.

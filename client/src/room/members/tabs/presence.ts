@@ -92,10 +92,16 @@ export class TabPresenceTracker {
     return [...byId.values()];
   }
 
-  getAvailability(node: NodeId): NodeAvailability {
+  /** Returns one tab, without its unique name. Returns undefined if it is not known, or was removed. */
+  getTab(node: NodeId): TabInfo | undefined {
     const record = this.roster.get(node);
-    if (record === undefined || this.#context.document.isRemoved(node)) return 'closed';
-    return getAvailability(this.#tabInfo(record, undefined, this.#context.mesh.links().get(node)));
+    if (record === undefined || this.#context.document.isRemoved(node)) return undefined;
+    return this.#tabInfo(record, undefined, this.#context.mesh.links().get(node));
+  }
+
+  getAvailability(node: NodeId): NodeAvailability {
+    const tab = this.getTab(node);
+    return tab === undefined ? 'closed' : getAvailability(tab);
   }
 
   /**

@@ -1,8 +1,10 @@
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { describe, expect, test } from 'vitest';
 import { createLargeEvent } from '../../../../testing/api-fixtures.js';
-import { ActiveRunObserver } from '../monitor/observed-run.js';
 import { SafetyMonitor } from '../monitor/safety-monitor.js';
+import { findLeader } from '../nodes/leader.js';
+import { emptyNodeTable, reduceOwnTrace } from '../nodes/node-table.js';
+import { findReportedMembership } from '../nodes/run-status.js';
 import { type RunMembership, TraceAdmissionFilter, TraceEventBuffer } from './trace-event-buffer.js';
 
 const voters = ['a', 'b', 'c'];
@@ -117,10 +119,9 @@ describe('a non-voter that sends fabricated trace events in which it is the lead
   }
 
   test('does not change the observed leader or voters', () => {
-    const observed = new ActiveRunObserver('a', () => true);
-    observed.addEvents(receiveForgedEvents().events(), 'r');
-    expect(observed.of('r')?.membership(voters).voters).toEqual(voters);
-    expect(observed.of('r')?.clusterStatus(null).leader).toBeNull();
+    const table = reduceOwnTrace(emptyNodeTable, receiveForgedEvents().events());
+    expect(findReportedMembership(table, voters).voters).toEqual(voters);
+    expect(findLeader(table)).toBeNull();
   });
 
   test('does not cause an invariant violation', () => {

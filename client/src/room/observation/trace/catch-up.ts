@@ -4,7 +4,7 @@ import type { TraceEvent } from '@quorate/runtime/trace';
 import { isKnownToBeDown, isNodeUp } from '../../../api/availability.js';
 import { maxTabs } from '../../members/tabs/roster.js';
 import type { Room } from '../../room.js';
-import { getRunMembership } from '../monitor/observed-run.js';
+import { getRunMembership } from '../nodes/run-status.js';
 import type { TraceEventBuffer } from './trace-event-buffer.js';
 
 /** How long a page waits for a voter that does not respond, and for any voter, in real ms. */
@@ -81,7 +81,7 @@ class CatchUpMonitor {
     const { runInView, reachability, trace } = this.#room;
     const { tabs, server } = this.#room.info();
     const hasWaited = waitedMs >= maxWaitMs.silent && server === 'online';
-    return getRunMembership(runInView, null).voters.every((node) => {
+    return getRunMembership(runInView, new Map()).voters.every((node) => {
       if (this.#unconfirmed.has(node) && reachability.responds(node)) return false;
       const [tab, summary] = [tabs.find(({ id }) => id === node), this.#summarized.get(node)];
       // A large room repeats its summaries too rarely to wait for one.

@@ -123,8 +123,8 @@ export class RoomLinks {
     this.#clientLinks.set(this.#clientServers, isUp, now);
   }
 
-  /** Records the leader that a server has reported, to which a client connects first. */
-  setLeader(leader: NodeId): void {
+  /** Records the leader, to which a client connects first. */
+  setLeader(leader: NodeId | null): void {
     if (leader === this.#leader) return;
     this.#leader = leader;
     this.updateSoon();

@@ -1,0 +1,183 @@
+import type { NodeId, RunId } from '@quorate/protocols/core';
+import type { TraceEvent } from '@quorate/runtime/trace';
+import { isKnownToBeDown, isTabResponding } from '../../../api/availability.js';
+import { Listeners } from '../../../net/index.js';
+import { isRunSecret } from '../../state/document/breakpoints.js';
+import { getActiveRun, type RunEntry } from '../../state/document/document.js';
+import { listDistrusted } from '../../state/document/replaced-keys.js';
+import type { RoomServices } from '../../transport/control-plane/control-plane.js';
+import type { TraceExchange } from '../trace/trace-exchange.js';
+import {
+  type Contact,
+  emptyNodeTable,
+  isServerState,
+  type NodeInput,
+  type NodeTable,
+  reduceNodes,
+} from './node-table.js';
+import { getRunMembership } from './run-status.js';
+
+/** How long a node stays unknown, in real ms: while presence may be out of date, and while it sends no report. */
+const maxWaitMs = { presence: 2_000, report: 10_000 } as const;
+/** The interval of the timer that ends those waits, and the lateness which shows that the page was suspended. */
+const tickMs = { every: 1_000, suspended: 3_000 } as const;
+
+export type NodeMonitorDependencies = RoomServices & {
+  readonly trace: TraceExchange;
+  readonly wallMs: () => number;
+};
+
+/** Feeds a room's summaries, traces and presence, and this page's waking, into the table of the run in view. */
+export class NodeMonitor {
+  readonly #changed = new Listeners<[]>();
+  /** Subscribes to the changes of the table that no trace event or change of the room accompanies. */
+  readonly onChange = this.#changed.add;
+  readonly #context: NodeMonitorDependencies;
+  #table: NodeTable = emptyNodeTable;
+  #run: RunEntry | null = null;
+  #distrusted: readonly NodeId[] = [];
+  #isPresenceStale = true;
+  /** When the page was opened or last woke up, when it was last running, and when it learned of the run. */
+  #wokeAtMs: number;
+  #awakeAtMs: number;
+  #runAtMs = 0;
+  /**
+   * The peers whose links have had no round trip since the page woke up. What a waking page receives first was
+   * buffered, and its sender may have fallen asleep since.
+   */
+  #unconfirmed = new Set<NodeId>();
+  #cancelTick: (() => void) | undefined;
+
+  constructor(context: NodeMonitorDependencies) {
+    const { trace, mesh, changed, scheduler } = context;
+    this.#context = context;
+    this.#wokeAtMs = this.#awakeAtMs = scheduler.now();
+    trace.summaries.on((events) => {
+      for (const event of this.#selectEvents(events).filter(isServerState)) {
+        this.#apply({ type: 'summary', event });
+        this.#updateContact(event.node);
+      }
+      this.#changed.emit();
+    });
+    trace.buffer.on((events) => {
+      for (const event of this.#selectEvents(events)) this.#addTraced(event);
+    });
+    mesh.on({ onChange: (peer) => this.#unconfirmed.delete(peer) });
+    changed.add(() => {
+      this.#isPresenceStale = true;
+    });
+    this.#scheduleTick();
+  }
+
+  /** Returns the table of a run. It is empty unless that run is in view. */
+  read(run: RunId | null | undefined): NodeTable {
+    this.#catchUp();
+    return run === this.#run?.id ? this.#table : emptyNodeTable;
+  }
+
+  stop(): void {
+    this.#cancelTick?.();
+  }
+
+  #selectEvents(events: readonly TraceEvent[]): readonly TraceEvent[] {
+    this.#catchUp();
+    return events.filter(({ run, node }) => run === this.#run?.id && !this.#distrusted.includes(node));
+  }
+
+  #addTraced(event: TraceEvent): void {
+    const { node } = event;
+    const known = this.#table.get(node);
+    // A trace starts with its backlog, which a summary overtakes. A large room rarely repeats a non-voter's summary.
+    const isRecent =
+      known?.summary != null || (this.#context.reachability.isLargeRoom && !this.#run?.voters.includes(node));
+    if (known === undefined) this.#updateContact(node);
+    this.#apply({ type: isRecent ? 'trace' : 'backlog', event });
+    if (event.type === 'stopped') this.#updateContact(node);
+  }
+
+  #apply(input: NodeInput): void {
+    this.#table = reduceNodes(this.#table, input, this.#context.wallMs());
+  }
+
+  #scheduleTick(): void {
+    this.#cancelTick = this.#context.scheduler.after(tickMs.every, () => {
+      const before = this.#table;
+      this.#catchUp();
+      for (const node of this.#listVoters()) {
+        this.#updateContact(node);
+        const { kind, sinceMs = 0 } = this.#table.get(node) ?? {};
+        // The nodes of a secret run withhold their reports.
+        if (
+          kind === 'unknown' &&
+          this.#context.wallMs() - sinceMs >= maxWaitMs.report &&
+          !isRunSecret(this.#run)
+        )
+          this.#apply({ type: 'overdue', node });
+      }
+      if (this.#table !== before) this.#changed.emit();
+      this.#scheduleTick();
+    });
+  }
+
+  /** Applies what has happened since the last call: a new run, a removal, a suspension or a change of presence. */
+  #catchUp(): void {
+    const { self, scheduler, document, reachability } = this.#context;
+    const nowMs = scheduler.now();
+    const run = getActiveRun(document.version?.document ?? null);
+    if (run?.id !== this.#run?.id) [this.#table, this.#runAtMs] = [emptyNodeTable, nowMs];
+    this.#isPresenceStale ||= run !== this.#run;
+    this.#run = run;
+    if (nowMs - this.#awakeAtMs > tickMs.every + tickMs.suspended) {
+      [this.#wokeAtMs, this.#unconfirmed] = [nowMs, new Set(reachability.peers)];
+      this.#isPresenceStale = true;
+      for (const node of this.#listVoters()) this.#apply({ type: 'woke', node, isSelf: node === self });
+    }
+    this.#awakeAtMs = nowMs;
+    if (!this.#isPresenceStale) return;
+    this.#isPresenceStale = false;
+    const distrusted = listDistrusted(document.version?.document);
+    // A removed member may have forged any trace that it forwarded.
+    if (distrusted.some((node) => !this.#distrusted.includes(node)))
+      for (const node of this.#table.keys())
+        this.#apply({ type: 'distrusted', node, keepsSummary: !distrusted.includes(node) });
+    this.#distrusted = distrusted;
+    for (const node of new Set([...this.#listVoters(), ...this.#table.keys()])) this.#updateContact(node);
+  }
+
+  #listVoters(): readonly NodeId[] {
+    const { voters, incoming } = getRunMembership(this.#run, this.#table);
+    return [...voters, ...incoming];
+  }
+
+  #updateContact(node: NodeId): void {
+    this.#apply({ type: 'contact', node, contact: this.#findContact(node) });
+  }
+
+  #findContact(node: NodeId): Contact {
+    const { scheduler, document, presence, reachability, trace } = this.#context;
+    const [tab, known, nowMs] = [presence.getTab(node), this.#table.get(node), scheduler.now()];
+    if (this.#distrusted.includes(node) || tab?.presence === 'left') return 'left';
+    if (document.isRemoved(node)) return 'crashed';
+    if (tab === undefined) return 'responding';
+    if (isKnownToBeDown(tab)) {
+      // A new run restarts the nodes that crashed in the previous one.
+      const isRestarting =
+        isTabResponding(tab) && !known?.incarnation && nowMs - this.#runAtMs < maxWaitMs.presence;
+      return isRestarting ? 'unconfirmed' : 'crashed';
+    }
+    // Another tab may serve the trace of a locked phone long before this tab's link to it fails.
+    const isUnlinked =
+      (tab.link === 'connecting' || tab.link === 'backoff') &&
+      (known?.summary ? trace.isSummaryOverdue(node) : known?.traced != null);
+    if (isTabResponding(tab) && !isUnlinked) {
+      // A voter stops only when its run ends, of which this page has yet to learn.
+      const hasStopped = known?.ending?.kind === 'stopped' && !this.#run?.retired.includes(node);
+      return hasStopped || (this.#unconfirmed.has(node) && reachability.responds(node))
+        ? 'unconfirmed'
+        : 'responding';
+    }
+    const limitMs = maxWaitMs[reachability.server === 'online' ? 'presence' : 'report'];
+    if (nowMs - this.#wokeAtMs < limitMs) return 'unconfirmed';
+    return tab.presence === 'here' ? 'silent' : 'vanished';
+  }
+}
