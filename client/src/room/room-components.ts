@@ -73,7 +73,7 @@ export function createRoomComponents(options: RoomOptions) {
 
   // This tab's node, and the commands that act on nodes and polls.
   const transport = { trace, tunnels, links };
-  const dataPlane = new DataPlane({ ...services, ...transport, createNode, saver });
+  const dataPlane = new DataPlane({ ...services, ...transport, createNode, saver, groupSync });
   const commands = new RemoteCommands({ ...services, tunnels, links, groupSync, dataPlane, clocks });
   const settings = dataPlane.nodeHandle?.settings ?? null;
   const byzantine = new ByzantineController({ ...services, settings, saver, commands });

@@ -1,4 +1,4 @@
-import { type AdminAction, majority, type NodeId } from '@quorate/protocols/core';
+import { type AdminAction, majority, type NodeId, type Removal } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import { describeValidationIssues } from '@quorate/runtime/wire';
 import * as v from 'valibot';
@@ -95,7 +95,10 @@ export class ClusterCommands {
       );
     // Two voters tolerate no crash, but are a valid step between one and three.
     const voters = checkVoters(room, given, 1, found.voters.max);
-    await changeVotersAndUpdateServers(room, run, voters, () => this.#changeVoters(room, run, voters));
+    const { epoch = 0, commitIndex: index = 0 } = this.#getObserved()?.of(run.id)?.clusterStatus(null) ?? {};
+    await changeVotersAndUpdateServers(room, run, voters, { epoch, index }, () =>
+      this.#changeVoters(room, run, voters),
+    );
   }
 
   /** Changes the set of voters. Cancels the change if it stalls because a required tab has closed. */
@@ -316,6 +319,7 @@ async function changeVotersAndUpdateServers(
   room: Room,
   run: RunEntry,
   voters: readonly NodeId[],
+  committed: Removal,
   changeVoters: () => Promise<void>,
 ): Promise<void> {
   const retire = async (nodes: NodeId[]): Promise<void> => {
@@ -324,7 +328,7 @@ async function changeVotersAndUpdateServers(
   const active = run.servers.filter((id) => !run.retired.includes(id));
   const newcomers = voters.filter((id) => !active.includes(id));
   if (newcomers.length > 0)
-    await changeRoomDocument(room, { kind: 'addServers', run: run.id, servers: newcomers });
+    await changeRoomDocument(room, { kind: 'addServers', run: run.id, servers: newcomers, committed });
   try {
     await changeVoters();
   } catch (error) {

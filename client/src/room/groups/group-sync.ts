@@ -102,6 +102,19 @@ export class GroupSync {
     );
   }
 
+  /**
+   * True if a free cluster may have changed its voters without this tab, which has no other node's version and does not
+   * know them all to be absent. A page that has just opened or woken is in this state.
+   */
+  get mayBeOutdated(): boolean {
+    const { self, document, reachability } = this.#context;
+    if (document.version?.document.groupWork?.assignment?.activity.kind !== 'protocol') return false;
+    if ([...this.#contacts.values()].includes(true)) return false;
+    return this.#nodes.some(
+      (node) => node !== self && (!reachability.hasMemberList || reachability.isPresent(node)),
+    );
+  }
+
   /** Applies a new version of either document. */
   follow(): void {
     const { document, reachability, scheduler } = this.#context;
@@ -163,7 +176,9 @@ export class GroupSync {
     if (isNew || purpose === 'open') this.#met.emit(from);
     if (purpose !== 'version' && differs) return;
     replica.whenSettled(() => {
+      const wasOutdated = this.mayBeOutdated;
       if (this.#replica === replica && this.#contacts.has(from)) this.#contacts.set(from, true);
+      if (wasOutdated) this.#context.changed.emit();
       if (this.#members.includes(from)) replica.markShared();
       this.#checkCaughtUp();
     });

@@ -12,6 +12,12 @@ export type ApplyResult = {
 };
 
 /**
+ * A committed log position at which a server was not a voter. The server may have missed its removal, so the operator
+ * supplies this. An infinite `index` means that the server may still be removed.
+ */
+export type Removal = { readonly epoch: Epoch; readonly index: Index };
+
+/**
  * An administrator's request to change the voters or the leader. `reconfigure` replaces the current voters
  * with `voters`. Requests are idempotent: repeating one that is complete or in progress gives the same reply.
  */
@@ -36,7 +42,8 @@ export type ProcessEvent<Message> =
       readonly message: Message;
       readonly snapshot?: { readonly digest?: string };
     }
-  | { readonly type: 'timeout'; readonly now: number; readonly timer: string }
+  /** A timer has expired. See `Removal` for `removal`, which only a server that has been removed receives. */
+  | { readonly type: 'timeout'; readonly now: number; readonly timer: string; readonly removal?: Removal }
   /**
    * A request from the local user. `propose` writes to the store or broadcasts a payload, and `read` queries
    * the store.

@@ -1,7 +1,7 @@
 import { sendWhenDurable } from '../common/log/index.js';
-import { addTraceNote, isRuleDisabled, type NodeId, type WriteId } from '../core/index.js';
+import { addTraceNote, isRuleDisabled, type NodeId, type Removal, type WriteId } from '../core/index.js';
 import { getOtherVoters, isQuorum, isVoter } from './configuration.js';
-import { mayBeCandidate } from './extensions/configuration-history.js';
+import { isAddedAfter, mayBeCandidate } from './extensions/configuration-history.js';
 import { becomeFollower } from './follower.js';
 import { becomeLeader } from './leader.js';
 import * as logs from './log.js';
@@ -25,12 +25,14 @@ import {
  * Starts a PreVote or an election after a whole election timeout without a message from the leader (section
  * 5.2).
  */
-export function onElectionTimeout(step: RaftStepContext): void {
+export function onElectionTimeout(step: RaftStepContext, removal?: Removal): void {
   const { state } = step;
   if (state.role.name === 'leader') return;
   // The log is about to be replaced. The timer keeps running even on a non-voter, which the snapshot may make a voter.
   if (state.installing !== null) return resetElectionTimer(step);
   if (!mayBeCandidate(state)) return;
+  // The timer keeps running, because the operator can withdraw `removal` without a message.
+  if (removal !== undefined && !isAddedAfter(state, removal)) return resetElectionTimer(step);
   noteFailedElection(step, state.role);
   state.leader = null;
   if (state.options.preVote) startPreVote(step);

@@ -13,6 +13,7 @@ import {
   type NodeId,
   type Process,
   type ProcessEvent,
+  type Removal,
   type WriteId,
 } from '../core/index.js';
 import { getAllVoters } from './configuration.js';
@@ -86,7 +87,7 @@ function handle(step: RaftStepContext, event: ProcessEvent<RaftMessage>): void {
       if (event.message.type === 'installSnapshot' && event.snapshot === undefined) return;
       return onDeliver(step, event.from, event.message);
     case 'timeout':
-      return onTimeout(step, event.timer);
+      return onTimeout(step, event.timer, event.removal);
     case 'persisted':
       return onPersisted(step, event.write);
     case 'executed':
@@ -151,9 +152,9 @@ function isTrackedFollower(leader: LeaderRole, node: NodeId): boolean {
   return leader.others.includes(node);
 }
 
-function onTimeout(step: RaftStepContext, timer: string): void {
+function onTimeout(step: RaftStepContext, timer: string, removal?: Removal): void {
   const { role } = step.state;
-  if (timer === electionTimerName) return onElectionTimeout(step);
+  if (timer === electionTimerName) return onElectionTimeout(step, removal);
   // A timer can still fire if it was cancelled just as it became due.
   if (role.name !== 'leader') return;
   if (timer === heartbeatTimerName) onHeartbeatTimeout(step, role);

@@ -327,6 +327,7 @@ export class Instance implements Stepper {
 
   private onTimerFired(timer: string): void {
     this.trace({ type: 'timerFired', timer });
-    this.loop.dispatch({ type: 'timeout', timer });
+    const removal = this.run.node.options.membershipOf?.(this.run.spec.run)?.removal;
+    this.loop.dispatch({ type: 'timeout', timer, ...(removal && { removal }) });
   }
 }

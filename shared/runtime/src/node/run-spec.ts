@@ -3,6 +3,7 @@ import {
   type InstanceName,
   type NodeId,
   type ProtocolInstance,
+  type Removal,
   type RunId,
 } from '@quorate/protocols/core';
 import type { RunnableProtocol } from '../faults/index.js';
@@ -21,6 +22,8 @@ export type Membership = {
    * servers ignore them.
    */
   readonly retired?: readonly NodeId[];
+  /** Set if this node's own server has lost its vote at some time, or may have. */
+  readonly removal?: Removal;
   /** The only nodes that take part, as servers or as clients. If null, any node in the room may be a client. */
   readonly participants: readonly NodeId[] | null;
   /** Nodes that have been removed from the room, servers included. */

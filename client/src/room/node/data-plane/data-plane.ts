@@ -60,6 +60,7 @@ export type DataPlaneDependencies = RoomServices & {
   readonly trace: TraceExchange;
   readonly tunnels: Tunnels;
   readonly links: RoomLinks;
+  readonly groupSync: { readonly mayBeOutdated: boolean };
 };
 
 /**
@@ -79,6 +80,8 @@ export class DataPlane {
   readonly #followedReports = new Set<string>();
   #cancelResume: (() => void) | null = null;
   #appliedChanges = 0;
+  /** The value of `mayBeOutdated` with which the node was last configured. */
+  #mayBeOutdated = false;
 
   constructor(context: DataPlaneDependencies) {
     const { mesh, controlPlane, tunnels, reachability, trace, document, self, createNode } = context;
@@ -103,6 +106,9 @@ export class DataPlane {
     });
     this.nodeHandle = createNode?.(this.#listener()) ?? null;
     if (this.nodeHandle !== null) trace.attachNode(this.nodeHandle);
+    context.changed.add(() => {
+      if (this.#mayBeOutdated !== context.groupSync.mayBeOutdated) this.#configureNode();
+    });
     mesh.on({
       onChange: (peer) => this.peers.checkLinkRequest(peer),
       onPath: (peer, isRelayed) => this.peers.channels.onPathChanged(peer, isRelayed),
@@ -246,8 +252,9 @@ export class DataPlane {
    * crash again.
    */
   #configureNode(): void {
-    const { self } = this.#context;
+    const { self, groupSync } = this.#context;
     const document = this.#document;
+    this.#mayBeOutdated = groupSync.mayBeOutdated;
     if (document === null || this.nodeHandle === null) return;
     let run = findActiveRunForNode(document, self);
     for (const id of this.#unrecordedHits) {
@@ -256,7 +263,7 @@ export class DataPlane {
       else run = recordBreakpointHit(run, entry, self);
     }
     const runs = run === null ? document.runs : upsertRun(document.runs, run);
-    applyDocumentToNode(this.nodeHandle.settings, { ...document, runs }, self);
+    applyDocumentToNode(this.nodeHandle.settings, { ...document, runs }, self, this.#mayBeOutdated);
   }
 
   #listener(): NodeListener {
@@ -285,12 +292,22 @@ export class DataPlane {
 }
 
 /** Configures the node `self` to match the room document: its run, membership, speed, faults and breakpoints. */
-function applyDocumentToNode(settings: NodeSettings, document: RoomDocument, self: NodeId): void {
+function applyDocumentToNode(
+  settings: NodeSettings,
+  document: RoomDocument,
+  self: NodeId,
+  mayBeOutdated: boolean,
+): void {
   const run = findActiveRunForNode(document, self);
   settings.leaveRunsExcept(run?.id ?? null);
   const protocol = run === null ? null : findSupportedProtocolManifest(run);
   if (run === null || protocol === null) return;
+  const removal =
+    mayBeOutdated || run.retired.includes(self)
+      ? { epoch: 0, index: Number.POSITIVE_INFINITY }
+      : run.returned?.find(({ node }) => node === self)?.removal;
   settings.setMembership(run.id, {
+    ...(removal && { removal }),
     servers: run.servers,
     retired: run.retired,
     spares: document.spares.filter(({ node }) => run.servers.includes(node)),

@@ -206,13 +206,18 @@ function requireRun(document: RoomDocument, id: RunId): RunEntry {
   throw new QuorateError('not-running', 'That run has been stopped.');
 }
 
-function addServers(document: RoomDocument, { run: id, servers }: ChangeOf<'addServers'>): Runs {
+function addServers(document: RoomDocument, { run: id, servers, committed }: ChangeOf<'addServers'>): Runs {
   const run = requireRun(document, id);
   const all = v.safeParse(ServerIdListSchema, [...new Set([...run.servers, ...servers])]);
   if (!all.success)
     throw new QuorateError('bad-voters', 'This run has had too many servers: start a new one.');
   const retired = run.retired.filter((node) => !servers.includes(node));
-  return updateRun(document.runs, id, { servers: all.output, retired });
+  const returning = run.retired.filter((node) => servers.includes(node));
+  const returned = [
+    ...(run.returned ?? []).filter(({ node }) => !returning.includes(node)),
+    ...returning.flatMap((node) => (committed ? { node, removal: committed } : [])),
+  ];
+  return updateRun(document.runs, id, { servers: all.output, retired, returned });
 }
 
 function pauseOrResume(

@@ -11,6 +11,7 @@ import {
   FaultEntrySchema,
   HiddenWordSchema,
   PresetValuesSchema,
+  RemovalSchema,
   type RoomDocument,
   RoomDocumentSchema,
   RunEntrySchema,
@@ -60,7 +61,13 @@ export const DocumentChangeSchema = v.variant('kind', [
   /** Starts a run. If `replaces` is set, it stops the active run instead of failing. */
   v.object({ kind: v.literal('start'), run: RunEntrySchema, replaces: v.exactOptional(v.boolean()) }),
   v.object({ kind: v.literal('stop'), run: RunIdSchema }),
-  v.object({ kind: v.literal('addServers'), run: RunIdSchema, servers: ServerIdListSchema }),
+  /** Permits servers. `committed` is the leader's epoch and commit index, and matters for those that were retired. */
+  v.object({
+    kind: v.literal('addServers'),
+    run: RunIdSchema,
+    servers: ServerIdListSchema,
+    committed: v.exactOptional(RemovalSchema),
+  }),
   /** Removes non-voting nodes from a run's active servers. */
   v.object({ kind: v.literal('retireServers'), run: RunIdSchema, nodes: ServerIdListSchema }),
   /** Records that a group continues without one of its members, or that the member has returned. */

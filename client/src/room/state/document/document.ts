@@ -52,6 +52,7 @@ const RevealedByzantineStrategySchema = v.object({
   ended: v.optional(v.boolean(), false),
 });
 const GroupMembersSchema = v.pipe(v.array(NodeIdSchema), v.maxLength(maxVoters), v.readonly());
+export const RemovalSchema = v.object({ epoch: CounterSchema, index: CounterSchema });
 const protocolNames: readonly string[] = [...listProtocolNames(), 'custom'];
 export const RunEntrySchema = v.object({
   id: RunIdSchema,
@@ -71,6 +72,10 @@ export const RunEntrySchema = v.object({
    * their messages.
    */
   retired: v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(maxServers)), []),
+  /** The servers that were retired and are permitted again, with what was committed then. See `Removal`. */
+  returned: v.exactOptional(
+    v.pipe(v.array(v.object({ node: NodeIdSchema, removal: RemovalSchema })), v.maxLength(maxServers)),
+  ),
   /** The protocol's options, as returned by `parsePublicOptions` on the host. */
   options: v.custom<unknown>((options) => typeof options === 'object' && options !== null),
   /** The members of a group who have left or been continued without. They are not voters until they return. */

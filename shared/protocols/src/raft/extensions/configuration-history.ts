@@ -1,6 +1,14 @@
 import type { ClusterConfigurationId } from '../../common/client/index.js';
-import { assert, type Epoch, hasDisabledRules, type Index, type NodeId } from '../../core/index.js';
+import {
+  assert,
+  type Epoch,
+  hasDisabledRules,
+  type Index,
+  type NodeId,
+  type Removal,
+} from '../../core/index.js';
 import { type Configuration, type ConfigurationEntry, getAllVoters, isVoter } from '../configuration.js';
+import { lastIndex, lastTerm } from '../log.js';
 import type { RaftState } from '../state.js';
 
 /**
@@ -63,10 +71,21 @@ export function getLatestConfiguration({ configurations }: RaftState): Configura
  * a later one. A node whose removal is not yet committed therefore still may (Raft dissertation, section
  * 4.2.2).
  */
-export function mayBeCandidate(state: RaftState): boolean {
-  const committed = getConfigurationAtIndex(state, state.commitIndex).index;
+export function mayBeCandidate(state: RaftState, commitIndex = state.commitIndex): boolean {
+  const committed = getConfigurationAtIndex(state, commitIndex).index;
   return state.configurations.some(
     ({ index, configuration }) => index >= committed && isVoter(configuration, state.self),
+  );
+}
+
+/**
+ * Returns whether this node's log reaches its removal, and makes it a voter again. Until then it cannot win an
+ * election, and the term of a lost one would depose the leader that adds it (dissertation 4.2.3).
+ */
+export function isAddedAfter(state: RaftState, { epoch, index }: Removal): boolean {
+  const { log, commitIndex } = state;
+  return (
+    lastTerm(log) >= epoch && lastIndex(log) >= index && mayBeCandidate(state, Math.max(commitIndex, index))
   );
 }
 

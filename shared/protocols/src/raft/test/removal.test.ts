@@ -18,6 +18,17 @@ import {
 } from './index.js';
 
 describe('removing servers', () => {
+  it.each([
+    ['has not reached its removal', { epoch: 0, index: 1 }, 0],
+    ['ends in an earlier term than its removal', { epoch: 1, index: 0 }, 0],
+    ['makes it a voter after its removal', { epoch: 0, index: 0 }, 1],
+  ])('a server campaigns only if it was added again: its log %s', (_, removal, term) => {
+    const server = createServer({ voters: ['a', 'b', 'c'] });
+    const effects = server.step({ type: 'timeout', now: testNowMs, timer: 'election', removal });
+    expect(server.state.currentTerm).toBe(term);
+    expect(effects).toContainEqual(expect.objectContaining({ type: 'setTimer', timer: 'election' }));
+  });
+
   it('a leader that removes itself commits C_new and then transfers leadership', () => {
     const cluster = createClusterWithLeader(3);
     const request = cluster.reconfigure('s1', 's2', 's3');
