@@ -206,6 +206,7 @@ test('a friend replaces a spare, and changes the protocol, admits another and st
   await startCluster(ada, server.url);
   const link = `${server.url}/?room=${await (await waitForJoin(ada)).code()}`;
   const { page: jun } = await openTab(context, `${link}&name=Jun`);
+  await jun.waitForFunction(() => window.quorate.status().voters.includes(window.quorate.nodeId()));
   for (const page of [ada, jun])
     await expect(getNodeRows(page).getByRole('rowheader')).toContainText(
       ['Ada', 'Jun', 'Iris', 'Kofi'],

@@ -27,6 +27,8 @@ export type NodeInfo = {
   readonly holder?: string;
   /** Present if the node is a spare that has been moved to a tab of its own. */
   readonly hasOwnTab?: true;
+  /** Present if the tab has asked its group to replace its nodes. See `GroupsApi.handOver`. */
+  readonly isLeaving?: true;
   readonly self: boolean;
   /** Whether this tab is the room's host. It and `coHost` are absent if the cluster is not a room. */
   readonly host?: boolean;

@@ -210,6 +210,13 @@ export interface GroupsApi {
    * quorum, or under a protocol with fixed members, this starts a new run.
    */
   continueWithout(member: string): Promise<void>;
+  /**
+   * Asks the current group's free cluster to replace this tab's node and spares, and resolves once the tab can close
+   * without costing the log or an election. Rejects at once if the voters cannot change: with `unsupported` if they are
+   * fixed, `stopped` if the run is paused, and `unreachable` without a quorum. Aborting `signal` or reloading the page
+   * makes the tab a voter again.
+   */
+  handOver(signal?: AbortSignal): Promise<void>;
   /** Starts or ends the current group's call for the teacher. */
   callTeacher(isCalling: boolean): Promise<void>;
   /**

@@ -129,7 +129,7 @@ export class Room {
     const answered = this.answers.lastAnswered;
     // The projector's panel is kept, so that a reload does not count as a new selection.
     const noProjector = { projectorReplay: null, projectorOverlay: null };
-    presence.own.write({ left: false, nodeState: 'idle', answered, ...noProjector });
+    presence.own.write({ left: false, isLeaving: false, nodeState: 'idle', answered, ...noProjector });
     this.#followDocument();
     this.#followOwnTicket();
     mesh.on({ onChange: (peer) => this.reachability.followLink(peer) });
@@ -246,6 +246,15 @@ export class Room {
   /** Returns whether a tab has pressed Leave, and has not come back. */
   hasLeft(node: NodeId): boolean {
     return this.#components.roster.get(node)?.left === true && !this.reachability.isPresent(node);
+  }
+
+  /** Returns whether a tab has asked its group to replace its nodes. */
+  isLeaving(node: NodeId): boolean {
+    return this.#components.roster.get(node)?.isLeaving === true;
+  }
+
+  setLeaving(isLeaving: boolean): void {
+    this.#components.presence.own.write({ isLeaving });
   }
 
   isUp(node: NodeId): boolean {

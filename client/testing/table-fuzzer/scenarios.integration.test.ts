@@ -1,51 +1,8 @@
-import { getFreeClusterOptions } from '@quorate/protocols/manifest';
 import { describe, expect, test } from 'vitest';
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
-import { PhoneRoom } from '../lab-fuzzer/phone-room.js';
 import { raftActivity, returnWithoutStorage } from '../simulated-room/groups.js';
 import { getTabByIndex } from '../simulated-room/room-helpers.js';
-import type { VirtualTab } from '../simulated-room/virtual-tab.js';
-
-/** Opens a cluster without a teacher, in slow motion. Of its five people, the first `size` are there. */
-async function openTable(size: number, protocol = 'raft') {
-  const room = new PhoneRoom(5, 1, 30, { isStudyGroup: true, latecomerCount: 5 - size });
-  const { groups, speed } = room.host.quorate;
-  await room.waitFor(speed.set(1 / 10));
-  await room.waitFor(groups.split(9, { includesHost: true }));
-  await room.waitFor(groups.start({ kind: 'protocol', protocol, options: getFreeClusterOptions(protocol) }));
-  const listNodes = () => room.tabs.flatMap((tab) => [tab, ...tab.spares.values()]);
-  const nameOf = (node: string) => room.tabs.find(({ id }) => id === node)?.name ?? 'spare';
-  const table = {
-    room,
-    ada: room.tab(0),
-    bo: room.tab(1),
-    cy: room.tab(2),
-    di: room.tab(3),
-    ed: room.tab(4),
-    put: (tab: VirtualTab, value: string) =>
-      room.waitFor(tab.quorate.submit({ op: 'put', path: '/lunch', value })),
-    get: (tab: VirtualTab) => room.waitFor(tab.quorate.submit({ op: 'get', path: '/lunch' })),
-    /** Waits until every awake page has these voters, and no other node is running. */
-    expectVoters(...names: string[]): void {
-      const describePage = ({ quorate }: VirtualTab): string => {
-        const { voters, incoming, learners } = quorate.status();
-        const surplus = listNodes().filter(({ id, isOpen }) => isOpen && !voters.includes(id));
-        const others = [...incoming, ...learners, ...surplus.map(({ id }) => id)];
-        return [...voters.map(nameOf).sort(), ...others.map((node) => `not yet ${nameOf(node)}`)].join();
-      };
-      const read = () => [...new Set(room.openTabs.filter((tab) => !tab.isFrozen).map(describePage))];
-      for (let ms = 0; ms < 60_000 && read().join(' ') !== names.join(); ms += 100) room.advance(100);
-      expect(read()).toEqual([names.join()]);
-    },
-    leave(tab: VirtualTab): void {
-      tab.room.leave();
-      room.advance(200);
-      tab.kill();
-    },
-  };
-  room.advanceUntil(() => room.openTabs.every((tab) => tab.room.run !== null));
-  return table;
-}
+import { openTable } from './open-table.js';
 
 describe('under Raft', () => {
   test('friends who join one by one become voters of the same run, and the spares leave', async () => {
@@ -92,13 +49,31 @@ describe('under Raft', () => {
     },
   );
 
-  test('an empty log is replaced by a new run, so that the first command is at index 1', async () => {
-    const { ada, bo, put, expectVoters } = await openTable(1);
+  test('a friend joins the same run although its log is empty, within 12 s at the usual speed', async () => {
+    const { room, ada, bo } = await openTable(1);
+    const { run } = ada.quorate.status();
+    await room.waitFor(ada.quorate.speed.set(1 / 40));
+    room.advance(5_000);
     bo.open();
-    expectVoters('Ada', 'Bo', 'spare', 'spare');
-    await put(bo, 'pizza');
-    expect(ada.quorate.status().lastIndex).toBe(1);
-    expect(ada.quorate.room().turnover).toEqual({ joined: [bo.id], left: [] });
+    room.advanceUntil(() => ada.quorate.status().voters.includes(bo.id), 12_000);
+    expect(ada.quorate.status().run).toBe(run);
+  });
+
+  test.each([
+    ['stalls', 1 / 40],
+    ['locks', 1 / 10],
+  ])('the first command survives the arrival of a friend whose phone %s', async (how, speed) => {
+    const { room, ada, bo, put, get } = await openTable(1);
+    await room.waitFor(ada.quorate.speed.set(speed));
+    await room.advanceWithPromises(9_000);
+    bo.open();
+    await room.advanceWithPromises(500);
+    if (how === 'stalls') room.stall(bo, 4_000);
+    else room.lock(bo);
+    await room.advanceWithPromises(1_100);
+    await put(ada, 'pizza');
+    await room.advanceWithPromises(10_000);
+    expect(await get(ada)).toMatchObject({ value: 'pizza' });
   });
 
   test('a friend waits while there is no quorum, and is added once there is one', async () => {
@@ -134,7 +109,7 @@ describe('under Raft', () => {
     expectVoters('Ada', 'Bo', 'Cy', 'Di', 'Ed');
   });
 
-  test('a word that commits while spares start for a new run is kept', async () => {
+  test('a word that commits while spares start is kept', async () => {
     const { room, ada, cy, put, get, leave, expectVoters } = await openTable(3);
     room.advanceUntil(() => ada.quorate.status().leader !== null);
     await room.waitFor(ada.quorate.transferLeadership(ada.id));
@@ -172,7 +147,7 @@ describe('under Raft', () => {
     expect(await get(cy)).toMatchObject({ value: 'pizza' });
   });
 
-  test('a new run starts if the holder of the spares leaves with the quorum', async () => {
+  test('a new run starts if the holder of the spares leaves at once with the quorum', async () => {
     const { ada, bo, put, leave, expectVoters } = await openTable(2);
     await put(ada, 'pizza');
     leave(ada);

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { isRunActive } from '../../cluster/cluster.js';
 import { ActionButton } from '../../workbench/actions/action.js';
-import { leaveRoom, toggleProjector, toggleRoomCode } from '../../workbench/actions/page-actions.js';
+import { toggleProjector, toggleRoomCode } from '../../workbench/actions/page-actions.js';
 import type { Feature } from '../../workbench/feature.js';
 import { type Stores, useStores } from '../../workbench/stores/index.js';
 import {
@@ -25,6 +25,7 @@ import {
 } from './actions.js';
 import { CallButton, GroupBar, PausedNotice, StoppedCluster } from './GroupBar.js';
 import { followGroupPage } from './group-page.js';
+import { LeaveDialog, leaveTable } from './LeaveDialog.js';
 import { ActivityPanel } from './lobby/ActivityPanel.js';
 import { GroupLabsCard, GroupLobby } from './lobby/GroupLobby.js';
 import { SeatingPanel } from './lobby/SeatingPanel.js';
@@ -76,7 +77,7 @@ export const groups: Feature = {
       getCurrentGroup(room)?.own === true ? (
         <>
           <ActionButton action={confirmEnd} />
-          {(isStudyGroup(room) || !canManageRoom(room)) && <ActionButton action={leaveRoom} />}
+          {(isStudyGroup(room) || !canManageRoom(room)) && <ActionButton action={leaveTable} />}
         </>
       ) : (
         canManageRoom(room) &&
@@ -88,6 +89,7 @@ export const groups: Feature = {
         )
       ),
     dialog: ({ room }, { name }) => {
+      if (name === 'leave') return <LeaveDialog />;
       const work = getRoomInfo(room)?.groupWork;
       if (!work?.assignment) return false;
       const { activity } = work.assignment;

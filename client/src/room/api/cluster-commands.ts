@@ -17,7 +17,7 @@ import type {
 import { parseSpeed, requireProtocol, validateStepInput, validateVoters } from '../../api/validation.js';
 import type { RequestOutcome } from '../../node/index.js';
 import { findLeader } from '../observation/nodes/leader.js';
-import { getRunMembership } from '../observation/nodes/run-status.js';
+import { getObservedStatus, getRunMembership } from '../observation/nodes/run-status.js';
 import type { Room } from '../room.js';
 import { assertNothingRunning } from '../state/changes/activity-checks.js';
 import type { DocumentChange } from '../state/changes/changes.js';
@@ -95,7 +95,8 @@ export class ClusterCommands {
       );
     // Two voters tolerate no crash, but are a valid step between one and three.
     const voters = checkVoters(room, given, 1, found.voters.max);
-    const { epoch = 0, commitIndex: index = 0 } = this.#getObserved()?.of(run.id)?.clusterStatus(null) ?? {};
+    const table = room.nodes.read(run.id);
+    const { epoch, commitIndex: index } = getObservedStatus(table, null, getRunMembership(run, table));
     await changeVotersAndUpdateServers(room, run, voters, { epoch, index }, () =>
       this.#changeVoters(room, run, voters),
     );

@@ -3,6 +3,7 @@ import { describeValidationIssues } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import type { SeatClaim } from '../../api/groups.js';
+import { findHandOverObstacle, handOverErrorMessages } from '../../api/hand-over.js';
 import { canFormQuorum, findVoterSetWithoutMajority } from '../../api/majorities.js';
 import {
   addToStudyGroup,
@@ -23,8 +24,9 @@ import { checkProtocolOptions, requireProtocol } from '../../api/validation.js';
 import type { Room } from '../room.js';
 import { requireGroupWork } from '../state/changes/activity-checks.js';
 import { type DocumentChangeKind, DocumentChangeSchema } from '../state/changes/changes.js';
+import { findSpare } from '../state/document/spares.js';
 import { startGroupRun } from '../upkeep/runs/new-run.js';
-import { isFreeCluster, listPeople } from '../upkeep/runs/table-voters.js';
+import { isFreeCluster, listActiveServers, listPeople } from '../upkeep/runs/table-voters.js';
 import { listStudents, seemsToHaveSeat } from '../upkeep/seat-claims.js';
 import { changeRoomDocument, promisify, restartCrashedNodesForNewRun } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
@@ -145,6 +147,34 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
     if (hasQuorum || !canFormQuorum(listPeople(room), (node) => room.isResponding(node))) return;
     const next = { protocol: run.protocol, options: run.options, turnover: { joined: [], left: [given] } };
     await promisify((done) => startGroupRun(room, document, next, done));
+  }
+
+  async handOver(signal?: AbortSignal): Promise<void> {
+    const room = this.#preconditions.requireRoom();
+    const isOwn = (node: string): boolean => (findSpare(room.document, node)?.holder ?? node) === room.self;
+    const isNeeded = (): boolean =>
+      isFreeCluster(room.document) &&
+      room.run !== null &&
+      listActiveServers(room.run).some(isOwn) &&
+      !listPeople(room).every(isOwn);
+    signal?.throwIfAborted();
+    if (!isNeeded()) return;
+    const obstacle = findHandOverObstacle(this.#readStatus(), room.info(), room.run?.faults ?? []);
+    if (obstacle !== null) throw new QuorateError(obstacle, handOverErrorMessages[obstacle]);
+    room.setLeaving(true);
+    const subscriptions: (() => void)[] = [];
+    await new Promise<void>((resolve, reject) => {
+      subscriptions.push(
+        room.onChange(() => isNeeded() || resolve()),
+        room.onStop(() => reject(new QuorateError('not-in-room', 'This tab has left the room.'))),
+      );
+      signal?.addEventListener('abort', () => {
+        room.setLeaving(false);
+        reject(signal.reason);
+      });
+    }).finally(() => {
+      for (const unsubscribe of subscriptions) unsubscribe();
+    });
   }
 
   callTeacher(isCalling: boolean): Promise<void> {

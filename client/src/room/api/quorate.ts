@@ -49,6 +49,7 @@ export class Quorate implements QuorateApi {
       'moveTo',
       'restart',
       'continueWithout',
+      'handOver',
       'callTeacher',
       'setLab',
       'setLesson',

@@ -56,8 +56,6 @@ describe('a student who returns without their key', () => {
       id: former,
       room: { run },
     } = ada;
-    // A run with empty logs would be replaced instead of reconfigured.
-    await sim.waitFor(ada.quorate.submit({ op: 'put', path: '/lunch', value: 'pizza' }));
     await sim.waitFor(teacher.members.rename(former, 'Ada'));
     await returnWithoutStorage(sim, ada, kim);
     expect(ada.room.run).toMatchObject({ id: run?.id, voters: run?.voters });

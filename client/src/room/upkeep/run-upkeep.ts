@@ -3,7 +3,8 @@ import { findManifest } from '@quorate/protocols/manifest';
 import { Throttle } from '@quorate/runtime/util';
 import { QuorateError } from '../../api/error.js';
 import { findVoterSetWithoutMajority, isLinkCut } from '../../api/majorities.js';
-import { findLeader, listClaimants } from '../observation/nodes/leader.js';
+import { findGroupOf } from '../../api/seating.js';
+import { findLeader } from '../observation/nodes/leader.js';
 import type { NodeTable } from '../observation/nodes/node-table.js';
 import {
   getObservedStatus,
@@ -17,21 +18,25 @@ import type { RoomDocument, RunEntry } from '../state/document/document.js';
 import { countSpares, findSpare, listSpares } from '../state/document/spares.js';
 import { catchQuorateError, type DoneCallback } from '../state/done-callback.js';
 import { startGroupRun } from './runs/new-run.js';
-import { chooseHolder, isAtTable, isFreeCluster, listExcluded, listPeople } from './runs/table-voters.js';
+import {
+  chooseHolder,
+  isAtTable,
+  isFreeCluster,
+  listActiveServers,
+  listExcluded,
+  listPeople,
+} from './runs/table-voters.js';
 import { listLinkedSpares, requestSpares } from './spares/request-spares.js';
 
 /** Durations in real ms. */
 const waitMs = {
   check: 250,
-  retry: 2_000,
-  /** Friends who arrive together need only one change. */
-  arrival: 750,
-  /** A voter without a seat may only be unknown to this tab, whose room document can lag behind the group's. */
-  unseated: 6_000,
+  /** Time for friends who arrive together, and for the summaries and documents that follow a step. */
+  settle: 750,
   /** Time for a command's reply to arrive, and for its outcome to be read. */
   outcome: 2_500,
-  /** The longest time for which a new run waits for a command in flight. */
-  command: 10_000,
+  /** The longest wait for something that may never come: a command's outcome, or the seat of an unknown voter. */
+  limit: 10_000,
 } as const;
 
 /** The difference between a run's voters and the table. */
@@ -50,7 +55,7 @@ type Plan = {
 
 /**
  * Keeps the voters of a group's free cluster equal to the people at its table. Raft changes its membership and keeps
- * its log. A protocol with fixed members starts a new run.
+ * its log, unless a quorum has left for good. A protocol with fixed members starts a new run.
  *
  * The acting member takes one step at a time, and derives each from the documents and the nodes' summaries alone. Any
  * member can therefore take over in the middle of a change.
@@ -60,10 +65,11 @@ export class RunUpkeep {
   readonly #checking: Throttle;
   /** True while a change to the document or a request for spares is in progress. */
   #isBusy = false;
+  #isStopped = false;
   #retryAtMs = 0;
   /** The difference that this tab last saw, since when, and when it last saw a command in flight. */
   #difference = { key: '', sinceMs: 0, pendingAtMs: 0 };
-  /** The latest request to the leader. */
+  /** The request whose former voters are not retired yet. `isDone` means that its `voters` are committed. */
   #request: { readonly leadership: string; readonly voters: readonly NodeId[]; isDone: boolean } | null =
     null;
 
@@ -83,13 +89,17 @@ export class RunUpkeep {
     };
     room.onChange(follow);
     room.nodes.onChange(follow);
+    room.onStop(() => {
+      this.#isStopped = true;
+    });
     follow();
   }
 
   #check(): void {
     const room = this.#room;
     const { document, run } = room;
-    if (this.#isBusy || !isFreeCluster(document) || room.groupSync.actingMember !== room.self) return;
+    if (this.#isBusy || this.#isStopped) return;
+    if (!isFreeCluster(document) || room.groupSync.actingMember !== room.self) return;
     if (this.#nowMs < this.#retryAtMs) return this.#checking.request();
     if (document.runs.length === 0)
       return this.#perform((done) => startGroupRun(room, document, {}, done, () => true));
@@ -155,42 +165,40 @@ export class RunUpkeep {
       areSameNodes(membership.voters, wanted) &&
       wanted.every((node) => !run.retired.includes(node)) &&
       membership.learners.length === 0 &&
-      present.every((node) => wanted.includes(node) || listPeople(this.#room).includes(node));
-    const key = isEqual || run.paused ? '' : [run.id, joined, left].join(' ');
+      present.every((node) => wanted.includes(node));
+    const key = isEqual || run.paused || people.length === 0 ? '' : [run.id, joined, left].join(' ');
     if (key !== this.#difference.key)
       this.#difference = { key, sinceMs: this.#nowMs, pendingAtMs: -Infinity };
     if (key === '') return false;
     this.#checking.request();
-    const isUnexplained = left.some((node) => !this.#hasDeparted(run, node));
-    return this.#nowMs - this.#difference.sinceMs >= waitMs[isUnexplained ? 'unseated' : 'arrival'];
+    const isUnexplained = left.some((node) => !this.#hasDeparted(node));
+    return this.#nowMs - this.#difference.sinceMs >= waitMs[isUnexplained ? 'limit' : 'settle'];
   }
 
-  #hasDeparted({ excluded }: RunEntry, node: NodeId): boolean {
+  /** A voter without a seat may only be unknown to this tab, whose room document can lag behind the group's. */
+  #hasDeparted(node: NodeId): boolean {
     const room = this.#room;
-    return excluded.includes(node) || room.hasLeft(node) || room.document?.removed.includes(node) === true;
-  }
-
-  #needsNewRun({ run, seen, membership, joined, left, missingSpares }: Plan): boolean {
-    const room = this.#room;
-    if (findManifest(run.protocol)?.voters.canChange !== true) return true;
-    if (joined.length + left.length + missingSpares === 0 && membership.incoming.length === 0) return false;
-    const summaries = listSummaries(seen);
-    // Every committed entry is in the log of some member of a majority.
-    const isEmpty =
-      Object.values(summaries).every(({ observation }) => observation.lastIndex === 0) &&
-      findVoterSetWithoutMajority(membership, (node) => room.isUp(node) && node in summaries) === null;
-    // A configuration that names a retired server is out of date, and says nothing about the quorum.
-    const isCurrent = [...membership.voters, ...membership.incoming].every(
-      (node) => !run.retired.includes(node),
+    const { groupWork, removed = [], replaced = [] } = room.document ?? {};
+    const isSeated = findGroupOf(groupWork?.groups ?? [], node) !== undefined;
+    return (
+      isSeated || room.hasLeft(node) || removed.includes(node) || replaced.some((key) => key.node === node)
     );
-    const people = listPeople(room);
-    const mayReturn = (node: NodeId): boolean =>
-      people.includes(findSpare(room.document, node)?.holder ?? node);
-    const isQuorumLost =
-      isCurrent &&
-      findVoterSetWithoutMajority(membership, mayReturn) !== null &&
-      findVoterSetWithoutMajority(membership, (node) => room.isUp(node) && mayReturn(node)) !== null;
-    return isEmpty || isQuorumLost;
+  }
+
+  /** Returns whether the voters cannot change: the protocol's are fixed, or a quorum will never return. */
+  #needsNewRun({ run, membership }: Plan): boolean {
+    if (findManifest(run.protocol)?.voters.canChange !== true) return true;
+    // A configuration that names a retired server is out of date, and says nothing about the quorum.
+    if ([...membership.voters, ...membership.incoming].some((node) => run.retired.includes(node)))
+      return false;
+    const { document } = this.#room;
+    const mayReturn = (member: NodeId): boolean =>
+      document?.group?.members.includes(member) === true && !run.excluded.includes(member);
+    return (
+      findVoterSetWithoutMajority(membership, (node) =>
+        mayReturn(findSpare(document, node)?.holder ?? node),
+      ) !== null
+    );
   }
 
   #restart(document: RoomDocument, { run, left }: Plan, joined: readonly NodeId[]): void {
@@ -210,7 +218,7 @@ export class RunUpkeep {
     const summaries = Object.entries(listSummaries(room.nodes.read(id)));
     if (summaries.some(([node, { observation }]) => room.isUp(node) && hasPendingRequest(observation)))
       difference.pendingAtMs = nowMs;
-    return nowMs - difference.pendingAtMs < waitMs.outcome && nowMs - difference.sinceMs < waitMs.command;
+    return nowMs - difference.pendingAtMs < waitMs.outcome && nowMs - difference.sinceMs < waitMs.limit;
   }
 
   /** Returns the spares that the run should have. If some are not running, it requests them and returns null. */
@@ -227,26 +235,27 @@ export class RunUpkeep {
 
   /** Takes the next step of a membership change: permit the new servers, ask the leader, or retire the old servers. */
   #reconfigure(plan: Plan): void {
+    const room = this.#room;
     const { run, seen, membership, people } = plan;
     const { voters, incoming, learners } = membership;
-    const { leader, epoch } = getObservedStatus(seen, null, membership);
-    // The leader completes joint consensus by itself.
-    if (leader === null || incoming.length > 0) return;
-    if (findVoterSetWithoutMajority(membership, (node) => this.#room.isUp(node)) !== null) return;
-    const spares = this.#findSpares(plan);
+    const { leader, epoch, commitIndex: index } = getObservedStatus(seen, null, membership);
+    // The leader completes joint consensus by itself, and a removed leader then transfers its leadership.
+    if (leader === null || incoming.length > 0 || !voters.includes(leader)) return;
+    if (findVoterSetWithoutMajority(membership, (node) => room.isUp(node)) !== null) return;
+    if (this.#request?.isDone) return this.#retire(plan, this.#request.voters);
+    const leadership = `${run.id} ${leader} ${epoch}`;
+    const pending = this.#request?.leadership === leadership ? this.#request.voters : null;
+    const isWanted = (node: NodeId): boolean =>
+      room.isUp(node) && people.includes(findSpare(room.document, node)?.holder ?? node);
+    // A request for the current voters cancels a change whose learner has gone.
+    if (!learners.every(isWanted) && !areSameNodes(pending ?? [], voters))
+      return this.#askLeader(run, leader, leadership, voters);
+    const spares = pending === null ? this.#findSpares(plan) : null;
     if (spares === null) return;
     const target = [...people, ...spares];
-    const active = listActiveServers(run);
-    const added = target.filter((node) => !active.includes(node));
-    if (added.length > 0) return this.#change({ kind: 'addServers', run: run.id, servers: added });
-    // A request for the current voters cancels a change whose learner has gone down.
-    const isAbandoned = learners.some((node) => !target.includes(node));
-    const wanted = isAbandoned ? voters : target;
-    const leadership = `${run.id} ${leader} ${epoch}`;
-    const last = this.#request?.leadership === leadership ? this.#request : null;
-    if (last === null || !areSameNodes(last.voters, wanted)) {
-      if (last === null || last.isDone || isAbandoned) this.#askLeader(run, leader, leadership, wanted);
-    } else if (last.isDone) this.#retire(plan, target);
+    const servers = target.filter((node) => !listActiveServers(run).includes(node));
+    if (servers.length === 0) this.#askLeader(run, leader, leadership, target);
+    else this.#change({ kind: 'addServers', run: run.id, servers, committed: { epoch, index } });
   }
 
   /** The leader's own client sends the request, because the acting member's node may be crashed or partitioned. */
@@ -256,22 +265,18 @@ export class RunUpkeep {
     const action = { kind: 'reconfigure' as const, voters: [...voters] };
     this.#room.sendCommand(leader, { kind: 'control', run, action }, (error) => {
       if (this.#request !== request) return;
-      request.isDone = true;
-      if (error !== null) this.#request = null;
+      this.#request = error === null ? { ...request, isDone: true } : null;
       // The summaries that show the new configuration may arrive after this reply.
-      this.#retryAtMs = this.#nowMs + (error === null ? waitMs.arrival : waitMs.retry);
+      this.#retryAtMs = this.#nowMs + waitMs.settle;
       this.#checking.request();
     });
   }
 
-  /** Retires the former voters. Their removal is committed, so no quorum can need them again. */
-  #retire({ run, seen, membership: { voters, learners } }: Plan, target: readonly NodeId[]): void {
-    const room = this.#room;
-    const nodes = listActiveServers(run).filter((node) => ![...target, ...listPeople(room)].includes(node));
-    // Another request has changed the configuration since.
-    if (learners.length > 0 || !areSameNodes(voters, target)) this.#request = null;
-    // A removed leader first transfers its leadership.
-    else if (nodes.length > 0 && !listClaimants(seen).some((node) => nodes.includes(node)))
+  /** Retires the servers outside a committed configuration, unless another request has changed it since. */
+  #retire({ run, membership: { voters, learners } }: Plan, committed: readonly NodeId[]): void {
+    this.#request = null;
+    const nodes = listActiveServers(run).filter((node) => !committed.includes(node));
+    if (nodes.length > 0 && learners.length === 0 && areSameNodes(voters, committed))
       this.#change({ kind: 'retireServers', run: run.id, nodes });
   }
 
@@ -280,13 +285,14 @@ export class RunUpkeep {
   }
 
   #perform(step: (done: DoneCallback) => void): void {
+    const before = this.#room.run?.id;
     this.#isBusy = true;
     const done: DoneCallback = (error) => {
       this.#isBusy = false;
-      if (error !== null) {
+      if (error !== null) this.#retryAtMs = this.#nowMs + waitMs.settle;
+      // Two tabs can briefly both act, so another may have started the run first.
+      if (error !== null && this.#room.run?.id === before)
         console.warn(`The voters could not be updated, and this will be repeated: ${error.message}`);
-        this.#retryAtMs = this.#nowMs + waitMs.retry;
-      }
       this.#checking.request();
     };
     const refusal = catchQuorateError(() => step(done));
@@ -296,10 +302,6 @@ export class RunUpkeep {
   get #nowMs(): number {
     return this.#room.page.scheduler.now();
   }
-}
-
-function listActiveServers({ servers, retired }: RunEntry): NodeId[] {
-  return servers.filter((node) => !retired.includes(node));
 }
 
 function areSameNodes(a: readonly NodeId[], b: readonly NodeId[]): boolean {

@@ -63,6 +63,21 @@ test.each([
   },
 );
 
+test('names a friend who is handing over, and then says that the log was kept', async () => {
+  const { room, find, read, pass } = await openTable(4);
+  await pass(3_000);
+  const handingOver = find('Di').quorate.groups.handOver();
+  await pass(500);
+  expect(read()).toMatch(/^Di is leaving\./);
+  await pass(5_000);
+  await room.waitFor(handingOver);
+  find('Di').room.leave();
+  await pass(200);
+  find('Di').close();
+  await pass(500);
+  expect(read()).toMatch(/^Di has left\. .*no command is lost\.$/);
+});
+
 test('a change of protocol is reported while it waits for a spare', async () => {
   const { stores, read, pass } = await openTable(3);
   await pass(1_000);
@@ -83,7 +98,7 @@ test('a value that waits for the first leader survives two arrivals in a row', a
   for (const tab of room.latecomers) {
     tab.open();
     await pass(4_000);
-    expect(quorate.room().turnover?.joined).toEqual([tab.id]);
+    expect(quorate.room().turnover).toBeNull();
   }
   await room.waitFor(quorate.speed.set(1 / 4));
   await pass(8_000);
@@ -120,7 +135,7 @@ async function openTableBeforeArrival(protocol: string) {
   return { ...table, arrive };
 }
 
-test.each(['raft', 'pbft'])(
+test.each(['multi-paxos', 'pbft'])(
   '%s: a value that has waited for long is still shown and then committed after an arrival',
   async (protocol) => {
     const { room, find, stores, read, pass, arrive } = await openTableBeforeArrival(protocol);

@@ -88,7 +88,7 @@ function describeProgress(stores: Stores, run: NarratedRun): Step | null {
   const next = incoming.length > 0 ? incoming : learners;
   const joining = next.filter((node) => isPerson(node) && !voters.includes(node));
   const joined = (joining.length > 0 ? joining : newcomers).filter((node) => run.tabOf(node));
-  const left = voters.filter((node) => isPerson(node) && !isSeated(node));
+  const left = voters.filter((node) => isPerson(node) && (!isSeated(node) || isLeaving(stores, node)));
   const who = describeTurnover(stores, run, { joined, left });
   if (who === '') return null;
   const say = (step: string, why = ''): Step => ({ who, text: step, why });
@@ -106,9 +106,6 @@ function describeProgress(stores: Stores, run: NarratedRun): Step | null {
     );
     return canRestart ? { ...say(text.noQuorum, text.awaitsRestart), isStalled: true } : say('');
   }
-  // A new run replaces empty logs, so no leader is needed.
-  if (Object.values(nodes).every(({ observation }) => observation.lastIndex === 0))
-    return say('', joined.length > 0 ? text.awaitsNodes : '');
   // A page that has just opened does not know yet whether there is a leader.
   if (leader === null)
     return voters.every((node) => !roster.isUp(node) || node in status.nodes) ? say(text.noLeader) : say('');
@@ -143,10 +140,12 @@ function describeOutcome(stores: Stores, run: NarratedRun, { change }: History):
 }
 
 /** Returns the sentence that says who has joined or, failing that, who is out. It is empty if nobody has. */
-function describeTurnover({ room }: Stores, run: NarratedRun, { joined, left }: Turnover): string {
+function describeTurnover(stores: Stores, run: NarratedRun, { joined, left }: Turnover): string {
   const text = membershipText.value.table;
-  const { replaced = [], tabs = [] } = getRoomInfo(room) ?? {};
+  const { replaced = [], tabs = [] } = getRoomInfo(stores.room) ?? {};
   if (joined.length === 0) {
+    const leaving = left.filter((node) => isLeaving(stores, node));
+    if (leaving.length > 0) return text.isLeaving(listNames(run, leaving));
     // The cluster's own list of tabs omits those who have lost their seats.
     const names = left.map((node) => tabs.find(({ id }) => id === node)?.name ?? run.nameOf(node));
     const haveLeft = left.every((node) =>
@@ -156,4 +155,8 @@ function describeTurnover({ room }: Stores, run: NarratedRun, { joined, left }: 
   }
   const isReturn = joined.every((node) => replaced.some((key) => key.by === node && left.includes(key.node)));
   return text[isReturn ? 'isBack' : 'joined'](listNames(run, joined));
+}
+
+function isLeaving({ room }: Stores, node: string): boolean {
+  return getRoomInfo(room)?.tabs.some((tab) => tab.id === node && tab.isLeaving) === true;
 }

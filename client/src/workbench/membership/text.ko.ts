@@ -28,11 +28,29 @@ export const membership: typeof membershipText.value = {
   startWithout: (name) => `${name} 없이 새로 시작`,
   starting: (protocol) => `${protocol} 노드를 시작하는 중…`,
   clients: (count) => `클라이언트 ${count}개`,
+  leaving: {
+    title: '나가기 전에 역할을 넘기는 중',
+    blockedTitle: '역할을 넘기지 않고 나갈까요?',
+    startingSpares: '내 노드를 대신할 예비 노드를 친구의 탭에서 시작하는 중입니다.',
+    copying: '리더가 새 노드에 로그를 보내는 중입니다.',
+    finishing: '거의 끝났습니다. 남은 노드들이 역할을 이어받는 중입니다.',
+    obstacles: {
+      unsupported: '이 프로토콜은 구성이 고정이라 다른 노드가 내 노드를 대신할 수 없습니다.',
+      stopped: '클러스터가 일시 정지되어 있어 구성을 바꿀 수 없습니다.',
+      unreachable: '서로 연결된 노드가 정족수에 못 미쳐 구성을 바꿀 수 없습니다.',
+    },
+    keepsLog:
+      '지금 나가도 로그는 남습니다. 다만 남은 사람들이 리더 선출이나 정족수를 기다려야 할 수 있습니다.',
+    losesLog: '지금 나가면 남은 사람들은 모든 명령을 잃고 빈 로그로 새로 시작합니다.',
+    stay: '남으려면 이 창을 닫으세요.',
+    now: '지금 나가기',
+  },
   table: {
     joined: (who) =>
       who === null ? '클러스터에 들어왔습니다.' : `${summarizeNames(who)} 님이 들어왔습니다.`,
     isOut: (who) => `${summarizeNames(who)} 님 없이 계속합니다.`,
     left: (who) => `${summarizeNames(who)} 님이 나갔습니다.`,
+    isLeaving: (who) => (who === null ? '나가는 중입니다.' : `${summarizeNames(who)} 님이 나가는 중입니다.`),
     isBack: (who) =>
       `${who === null ? '' : `${summarizeNames(who)} 님이 `}디스크 없이 새 노드로 돌아왔습니다.`,
     noQuorum: '정족수가 모자라 구성을 바꿀 수 없습니다.',
@@ -52,7 +70,6 @@ export const membership: typeof membershipText.value = {
     keptLog: 'Raft는 구성 변경도 로그에 기록하므로 명령이 사라지지 않습니다.',
     restartsSoon: (protocol) => `${protocol}의 구성은 고정이라 곧 새 실행을 시작합니다.`,
     fixedMembers: (protocol) => `${protocol}의 구성은 고정이라 빈 로그로 새로 시작했습니다.`,
-    awaitsNodes: '새 노드가 연결되면 구성이 바뀌고, 참가자가 예비 노드를 대신합니다.',
-    startedAgain: '구성이 바뀌어 빈 로그로 새로 시작했습니다.',
+    startedAgain: '투표 노드가 한꺼번에 너무 많이 나가서, 그 전의 명령은 사라졌습니다.',
   },
 };

@@ -28,6 +28,23 @@ export const membershipText = defineText('membership', {
   startWithout: (name: string) => `Start over without ${name}`,
   starting: (protocol: string) => `Starting the nodes for ${protocol}…`,
   clients: (count: number) => `${count} ${pluralize(count, 'client', 'clients')}`,
+  leaving: {
+    title: 'Handing over before you leave',
+    blockedTitle: 'Leave without handing over?',
+    startingSpares: 'Spare nodes are starting in a friend’s tab, to take your place.',
+    copying: 'The leader is sending the log to the new nodes.',
+    finishing: 'Almost done: the remaining voters are taking over.',
+    obstacles: {
+      unsupported: 'This protocol has fixed members, so no other node can take your place.',
+      stopped: 'The cluster is paused, so its voters cannot change.',
+      unreachable: 'Too few nodes can reach each other to change the voters. That takes a quorum.',
+    },
+    keepsLog:
+      'If you leave now, the others keep the log, but they may have to wait for a leader or a quorum.',
+    losesLog: 'If you leave now, the others lose every command and start again with empty logs.',
+    stay: 'To stay, close this dialog.',
+    now: 'Leave now',
+  },
   /** Sentences about a table's voters. A list of names is null if it is only the user. */
   table: {
     joined: (who: Who) =>
@@ -36,6 +53,10 @@ export const membershipText = defineText('membership', {
         : `${summarizeNames(who)} ${pluralize(who.length, 'has', 'have')} joined.`,
     isOut: (who: readonly string[]) => `The group continues without ${summarizeNames(who)}.`,
     left: (who: readonly string[]) => `${summarizeNames(who)} ${pluralize(who.length, 'has', 'have')} left.`,
+    isLeaving: (who: Who) =>
+      who === null
+        ? 'You are leaving.'
+        : `${summarizeNames(who)} ${pluralize(who.length, 'is', 'are')} leaving.`,
     isBack: (who: Who) =>
       who === null
         ? 'You are back without your disk, as a new node.'
@@ -60,7 +81,6 @@ export const membershipText = defineText('membership', {
     restartsSoon: (protocol: string) => `${protocol} has fixed members, so a new run will start.`,
     fixedMembers: (protocol: string) =>
       `${protocol} has fixed members, so it started a new run with empty logs.`,
-    awaitsNodes: 'The voters change once the new nodes have connected. People replace the spare nodes.',
-    startedAgain: 'The change of members has started a new run with empty logs.',
+    startedAgain: 'Too many voters left at once, so the commands from before then are lost.',
   },
 });

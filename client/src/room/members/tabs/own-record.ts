@@ -20,7 +20,10 @@ const recordBatchMsPerTab = 25;
 const newLinkDelayMs = 2 * unusedLinkLingerMs;
 
 export type RecordChange = Partial<
-  Pick<TabRecord, 'left' | 'nodeState' | 'answered' | 'answerCount' | 'tunnelKey' | ProjectorField>
+  Pick<
+    TabRecord,
+    'left' | 'isLeaving' | 'nodeState' | 'answered' | 'answerCount' | 'tunnelKey' | ProjectorField
+  >
 >;
 
 export type OwnRecordDependencies = {
@@ -97,6 +100,7 @@ export class OwnRecord {
       ...(closedPages.length === 0 ? {} : { closedPages }),
       hidden: this.#context.isHidden(),
       left: change.left ?? before?.left ?? false,
+      ...((change.isLeaving ?? before?.isLeaving) && { isLeaving: true }),
       nodeState: change.nodeState ?? before?.nodeState ?? 'idle',
       browser,
       answered: change.answered ?? before?.answered ?? 0,

@@ -374,6 +374,7 @@ export class TabPresenceTracker {
       link: isSelf ? 'self' : (state ?? (isPresent ? 'indirect' : 'closed')),
       presence: isPresent ? 'here' : record.left ? 'left' : 'crashed',
       ...(!record.left && !isPresent && !hasClosed && { vanished: true }),
+      ...(record.isLeaving && (isPresent || !record.left) && { isLeaving: true }),
       nodeState: record.left ? 'idle' : this.#nodeStateOf(record),
       hidden,
       browser,

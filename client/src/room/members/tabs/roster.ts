@@ -51,6 +51,8 @@ export const TabRecordSchema = v.object({
   ),
   hidden: v.boolean(),
   left: v.boolean(),
+  /** True while the tab waits for its group to replace its nodes, in order to leave. */
+  isLeaving: v.exactOptional(v.boolean()),
   nodeState: v.picklist(['idle', 'running', 'crashed']),
   /** Empty for a spare node that runs in its holder's tab. */
   browser: v.pipe(v.string(), v.maxLength(80)),

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/protocols/core';
 import type { Room } from '../../room.js';
-import type { RoomDocument } from '../../state/document/document.js';
+import type { RoomDocument, RunEntry } from '../../state/document/document.js';
 import { listSpares } from '../../state/document/spares.js';
 
 /* Who votes in a group's free cluster: every member, present or not, and as many spare nodes as those lack. */
@@ -23,10 +23,12 @@ export function listExcluded(room: Room): NodeId[] {
   );
 }
 
-/** Returns the members who should be voters. An absent one is a crashed voter. */
+/** Returns the members who should be voters. An absent one is a crashed voter, and one who is leaving is none. */
 export function listPeople(room: Room): NodeId[] {
   const excluded = listExcluded(room);
-  return room.document?.group?.members.filter((node) => !excluded.includes(node)) ?? [];
+  return (
+    room.document?.group?.members.filter((node) => !excluded.includes(node) && !room.isLeaving(node)) ?? []
+  );
 }
 
 /** Returns the people who are present and are not among `servers`, in a free cluster. */
@@ -39,4 +41,9 @@ export function listNewcomers(room: Room, servers: readonly NodeId[]): NodeId[] 
 export function chooseHolder(room: Room, people: readonly NodeId[]): NodeId {
   const present = people.filter((node) => room.isResponding(node));
   return listSpares(room.document, present).at(-1)?.holder ?? present[0] ?? room.self;
+}
+
+/** Returns the servers that vote, or are about to gain or lose their vote. */
+export function listActiveServers({ servers, retired }: RunEntry): NodeId[] {
+  return servers.filter((node) => !retired.includes(node));
 }

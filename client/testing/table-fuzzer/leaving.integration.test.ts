@@ -1,0 +1,236 @@
+import { getFreeClusterOptions } from '@quorate/protocols/manifest';
+import { describe, expect, test } from 'vitest';
+import { doesLogSurviveLeaving } from '../../src/api/hand-over.js';
+import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
+import { openTable } from './open-table.js';
+
+/** Opens a Raft table with one committed value. */
+async function openUsedTable(size: number, isStudyGroup = true) {
+  const table = await openTable(size, 'raft', isStudyGroup);
+  const { room, ada, put, get } = table;
+  await put(ada, 'pizza');
+  await room.waitFor(ada.quorate.transferLeadership(ada.id));
+  room.advance(1_000);
+  return {
+    ...table,
+    async handOver(...tabs: VirtualTab[]): Promise<void> {
+      const leaving = tabs.map(async (tab) => {
+        await tab.quorate.groups.handOver();
+        tab.room.leave(() => room.clock.after(200, () => tab.kill()));
+      });
+      await room.waitFor(Promise.all(leaving), 90_000);
+      room.advance(500);
+    },
+    expectLog: async (tab: VirtualTab) => expect(await get(tab)).toMatchObject({ value: 'pizza' }),
+  };
+}
+
+const readLeadership = ({ quorate }: VirtualTab) => [quorate.status().leader, quorate.status().epoch];
+const keepsLog = ({ quorate }: VirtualTab) => doesLogSurviveLeaving(quorate.status(), quorate.room());
+
+describe('handing over', () => {
+  test.each([
+    ['among friends', true],
+    ['in a class', false],
+  ])('%s, moves the log and the leadership from the spares’ holder to a friend', async (_, isStudyGroup) => {
+    const { room, ada, bo, handOver, expectVoters, expectLog } = await openUsedTable(2, isStudyGroup);
+    expect(keepsLog(ada)).toBe(false);
+    await room.waitFor(ada.quorate.speed.set(1 / 40));
+    const { epoch } = ada.quorate.status();
+    await handOver(ada);
+    expect(readLeadership(bo)).toEqual([bo.id, epoch + 1]);
+    expectVoters('Bo', 'spare', 'spare', 'spare');
+    await expectLog(bo);
+  });
+
+  test.each([2, 3, 4])('keeps the leader if a follower leaves a table of %i', async (size) => {
+    const { room, ada, bo, handOver, expectLog } = await openUsedTable(size);
+    const before = readLeadership(ada);
+    await handOver(bo);
+    room.advance(10_000);
+    expect(readLeadership(ada)).toEqual(before);
+    await expectLog(ada);
+  });
+
+  test.each([0, 1_500, 3_000])('keeps the log if two of three leave %i ms apart', async (gapMs) => {
+    const { room, ada, bo, cy, handOver, expectVoters, expectLog } = await openUsedTable(3);
+    const first = bo.quorate.groups.handOver().then(() => bo.room.leave());
+    await room.advanceWithPromises(gapMs);
+    await handOver(ada);
+    await room.waitFor(first);
+    bo.kill();
+    expectVoters('Cy', 'spare', 'spare', 'spare');
+    await expectLog(cy);
+  });
+
+  test.each(['learners', 'incoming'] as const)(
+    'keeps the log while a newcomer is among the %s',
+    async (phase) => {
+      const { room, ada, bo, handOver, expectVoters, expectLog } = await openUsedTable(1);
+      bo.open();
+      room.advanceUntil(() => ada.quorate.status()[phase].includes(bo.id));
+      await handOver(ada);
+      expectVoters('Bo', 'spare', 'spare', 'spare');
+      await expectLog(bo);
+    },
+  );
+
+  test('lets a learner leave', async () => {
+    const { room, ada, di, handOver, expectVoters } = await openUsedTable(3);
+    di.open();
+    room.advanceUntil(() => ada.quorate.status().learners.includes(di.id));
+    await handOver(di);
+    expectVoters('Ada', 'Bo', 'Cy');
+  });
+
+  test('does not delay the last people', async () => {
+    const { room, ada, bo, handOver } = await openUsedTable(2);
+    const startMs = room.clock.now();
+    await handOver(ada, bo);
+    expect(room.clock.now() - startMs).toBeLessThan(2_000);
+  });
+
+  test('transfers the leadership to a friend whose phone is not locked', async () => {
+    const { room, ada, bo, cy, di, handOver, expectLog } = await openUsedTable(4);
+    const { epoch } = ada.quorate.status();
+    room.lock(bo);
+    await handOver(ada);
+    expect([
+      [cy.id, epoch + 1],
+      [di.id, epoch + 1],
+    ]).toContainEqual(readLeadership(cy));
+    await expectLog(cy);
+  });
+
+  test.each(['successor', 'leaver'])('continues after the %s’s phone was locked', async (who) => {
+    const { room, ada, bo, leave, expectVoters, expectLog } = await openUsedTable(2);
+    const handingOver = ada.quorate.groups.handOver();
+    room.advanceUntil(() => ada.quorate.status().learners.length > 0);
+    const phone = who === 'leaver' ? ada : bo;
+    room.lock(phone);
+    room.advance(30_000);
+    room.unlock(phone);
+    await room.waitFor(handingOver, 90_000);
+    leave(ada);
+    expectVoters('Bo', 'spare', 'spare', 'spare');
+    await expectLog(bo);
+  });
+
+  test.each(['learners', 'incoming'] as const)('can be cancelled while there are %s', async (phase) => {
+    const { room, ada, expectVoters, expectLog } = await openUsedTable(2);
+    const controller = new AbortController();
+    const handingOver = ada.quorate.groups.handOver(controller.signal);
+    room.advanceUntil(() => ada.quorate.status()[phase].length > 0);
+    controller.abort();
+    await expect(handingOver).rejects.toMatchObject({ name: 'AbortError' });
+    expectVoters('Ada', 'Bo', 'spare', 'spare');
+    await expectLog(ada);
+  });
+
+  test.each([
+    ['a pause', 'stopped', true],
+    ['a closed majority', 'unreachable', true],
+    ['a partition', 'unreachable', true],
+    ['fixed members', 'unsupported', false],
+  ])('is refused at once because of %s', async (cause, code, isLogKept) => {
+    const { room, ada, bo, cy, di } = await openUsedTable(4);
+    const cut = createLinkCutFaults([ada.id, bo.id], [cy.id, di.id]);
+    if (cause === 'a pause') await room.waitFor(ada.quorate.pause());
+    else if (cause === 'a partition') await room.waitFor(ada.quorate.faults.set(cut));
+    else if (cause === 'fixed members') await room.waitFor(ada.quorate.groups.restart({ protocol: 'zab' }));
+    else for (const tab of [cy, di]) tab.close();
+    room.advance(1_000);
+    await expect(ada.quorate.groups.handOver()).rejects.toMatchObject({ code });
+    expect(keepsLog(ada)).toBe(isLogKept);
+  });
+
+  test('is refused at once if the only successor is absent', async () => {
+    const { room, ada, bo } = await openUsedTable(2);
+    bo.close();
+    room.advance(1_000);
+    await expect(ada.quorate.groups.handOver()).rejects.toMatchObject({ code: 'unreachable' });
+  });
+});
+
+describe.each([1, 1 / 10])('at speed %d, a removed node that returns keeps the leader', (speed) => {
+  const departures = ['hand-over', 'leave', 'close', 'lock', 'lock without links'] as const;
+
+  /** Removes Bo from the voters. Except in a hand-over, Bo's node never receives its removal. */
+  async function removeBo(size: number, how: (typeof departures)[number], options = {}) {
+    const table = await openUsedTable(size);
+    const { room, ada, bo } = table;
+    const given = { ...getFreeClusterOptions('raft'), ...options };
+    await room.waitFor(ada.quorate.groups.restart({ protocol: 'raft', options: given }));
+    await table.put(ada, 'pizza');
+    await room.waitFor(ada.quorate.transferLeadership(ada.id));
+    await room.waitFor(ada.quorate.speed.set(speed));
+    room.advance(2_000);
+    if (how === 'hand-over') await table.handOver(bo);
+    else if (how === 'leave') table.leave(bo);
+    else {
+      if (how === 'close') bo.close();
+      else room.lock(bo, how === 'lock without links');
+      room.advance(25_000);
+      await room.waitFor(ada.quorate.groups.continueWithout(bo.id));
+    }
+    room.advanceUntil(() => ada.room.run?.retired.includes(bo.id) === true);
+    room.advance(2_000);
+    const before = readLeadership(ada);
+    const expectSameLeader = async (): Promise<void> => {
+      room.advanceUntil(() => ada.quorate.status().voters.includes(bo.id), 60_000);
+      room.advance(5_000);
+      expect(readLeadership(ada)).toEqual(before);
+      await table.expectLog(bo);
+    };
+    return { ...table, expectSameLeader };
+  }
+
+  test.each(departures)('after a %s', async (how) => {
+    const { room, bo, expectSameLeader } = await removeBo(4, how);
+    // The others' version of the document arrives late.
+    room.stall(bo, 400 / speed);
+    if (bo.isOpen) room.unlock(bo);
+    else bo.open();
+    await expectSameLeader();
+  });
+
+  test('if it is a spare', async () => {
+    const { room, ada, cy, leave, expectVoters } = await openUsedTable(2);
+    await room.waitFor(ada.quorate.speed.set(speed));
+    const before = readLeadership(ada);
+    cy.open();
+    expectVoters('Ada', 'Bo', 'Cy');
+    leave(cy);
+    expectVoters('Ada', 'Bo', 'spare', 'spare');
+    room.advance(5_000);
+    expect(readLeadership(ada)).toEqual(before);
+  });
+
+  test('if it reloads as a learner, and cannot reach the leader for a while', async () => {
+    const { room, ada, bo, expectSameLeader } = await removeBo(4, 'hand-over');
+    bo.open();
+    room.advanceUntil(() => ada.room.run?.retired.includes(bo.id) === false);
+    if (speed < 1)
+      room.advanceUntil(() => bo.quorate.status().nodes[bo.id]?.observation.learners?.length === 1);
+    bo.close();
+    await room.waitFor(ada.quorate.faults.set(createLinkCutFaults([bo.id], ['*'])));
+    bo.open();
+    room.advance(10_000);
+    await room.waitFor(ada.quorate.faults.set([]));
+    await expectSameLeader();
+  });
+
+  test('if it catches up by snapshot, and can then be elected', async () => {
+    const options = { snapshotEveryEntries: 2, snapshotTrailingEntries: 0 };
+    const { room, ada, bo, cy, di, put, expectSameLeader } = await removeBo(4, 'close', options);
+    for (let i = 0; i < 4; i++) await put(ada, 'pizza');
+    bo.open();
+    await expectSameLeader();
+    bo.close();
+    bo.open();
+    room.advance(3_000);
+    await room.waitFor(ada.quorate.faults.set(createLinkCutFaults([bo.id], [ada.id, cy.id, di.id])));
+    room.advanceUntil(() => bo.quorate.status().role === 'candidate');
+  });
+});
