@@ -42,6 +42,26 @@ export const roomMutants: readonly BaseMutant[] = [
     foundBy: ['groups-isolated'],
   },
   {
+    name: 'deal-into-working-groups',
+    description: 'Nobody is dealt to a group, and Leave frees no seat, once the seating is fixed.',
+    edits: [{ file: 'room/upkeep/group-upkeep', find: ' || isSeatingFixed(work)', replace: '' }],
+    maxSeeds: 300,
+    foundBy: ['stable-tables'],
+  },
+  {
+    name: 'record-a-groups-poll',
+    description: 'The poll of a group that the teacher has opened is not recorded as the class’s.',
+    edits: [
+      {
+        file: 'classroom/record/record',
+        find: 'room.group === null ? room.poll : null',
+        replace: 'room.poll',
+      },
+    ],
+    maxSeeds: 300,
+    foundBy: ['record-isolated'],
+  },
+  {
     name: 'report-for-any-group',
     description: "Only a group's members report its state.",
     edits: [

@@ -1,5 +1,6 @@
 // The entry point of the bundle that `npm run rooms` runs on worker threads.
 import { fuzzGroups } from './group-fuzzer.js';
+import { fuzzHostileMember } from './hostile-member.js';
 import { fuzzRoom, type RoomFuzzReport } from './room-fuzzer.js';
 import { fuzzSeats } from './seat-fuzzer.js';
 
@@ -8,7 +9,7 @@ console.warn = () => undefined;
 console.error = () => undefined;
 
 /** The parts of the group fuzzer. Each has a room of its own. */
-const groupFuzzers = [fuzzGroups];
+const groupFuzzers = [fuzzGroups, fuzzHostileMember];
 
 /**
  * Runs the room fuzzer with one seed. In every fifth room, or in all with `groups`, groups are working. Unless `tabs` is

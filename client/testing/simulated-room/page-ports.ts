@@ -51,6 +51,8 @@ export type SimulatedInfrastructure = {
    * sizes.
    */
   readonly isFast?: boolean | undefined;
+  /** Called with the bytes of each document or record that a page signs. */
+  readonly onSign?: ((node: NodeId, bytes: Uint8Array) => void) | undefined;
 };
 
 /** Creates the simulated counterparts of what a browser provides to a `Room`, for one page of a tab. */
@@ -86,6 +88,7 @@ export class VirtualPagePorts {
       publicKey,
       sign: (bytes, done) => {
         this.signatureCounts.signed += 1;
+        this.#infrastructure.onSign?.(this.#id, bytes);
         this.#afterRandomDelay(() => done(createFakeSignature(publicKey, bytes)));
       },
     };
