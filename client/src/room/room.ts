@@ -478,7 +478,7 @@ export class Room {
     this.byzantine.resendToReturned();
     this.answers.sendPending();
     this.answers.publishCount();
-    this.byzantine.refreshCollusion();
+    this.byzantine.own.refreshCollusion();
     dataPlane.reportBreakpointHits();
   }
 }

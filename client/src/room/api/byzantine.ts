@@ -39,7 +39,7 @@ export class RoomByzantineApi implements ByzantineApi {
   async choose(node: string, given: ManualChoice, runId?: string): Promise<void> {
     const { room, run } = this.#preconditions.requireRun(runId);
     const choice = parseManualChoice(run.voters, given);
-    await promisify((done) => room.byzantine.choose(run, node, choice, done));
+    await promisify((done) => room.byzantine.own.choose(run, node, choice, done));
   }
 
   async remove(node: string, strategy?: ByzantineStrategy, runId?: string): Promise<void> {

@@ -268,7 +268,7 @@ describe('Byzantine commands', () => {
     expect(makeByzantine(mia, mia, 'colluding')).toBe('ok');
     expect(colludersOf(mia)).toEqual(['mia']);
     openTab(ada);
-    for (const who of [eve, mia]) controllerOf(who).refreshCollusion();
+    for (const who of [eve, mia]) controllerOf(who).own.refreshCollusion();
     expect(colludersOf(eve)).toEqual(['eve', 'mia']);
   });
 
@@ -276,12 +276,12 @@ describe('Byzantine commands', () => {
     for (const who of [eve, mia]) makeByzantine(who, who, 'colluding');
     applied = [];
     openTab(host);
-    controllerOf(eve).refreshCollusion();
+    controllerOf(eve).own.refreshCollusion();
     expect(applied).toEqual([]);
     for (const who of [host, ada]) tabs.delete(who.node);
     end(mia, mia);
     openTab(host);
-    controllerOf(eve).refreshCollusion();
+    controllerOf(eve).own.refreshCollusion();
     expect(colludersOf(eve)).toEqual(['eve']);
   });
 
@@ -336,12 +336,12 @@ describe('Byzantine commands', () => {
     test('when one stops colluding, the other stops too, even if the first notification is lost', () => {
       lost.add(host.node);
       end(mia, mia);
-      controllerOf(mia).refreshCollusion();
+      controllerOf(mia).own.refreshCollusion();
       lost.clear();
-      controllerOf(mia).refreshCollusion();
+      controllerOf(mia).own.refreshCollusion();
       expect(applied).toEqual(['mia pbft correct', 'eve pbft correct']);
       recipients = [];
-      controllerOf(mia).refreshCollusion();
+      controllerOf(mia).own.refreshCollusion();
       expect(recipients).toEqual([]);
     });
 
@@ -350,7 +350,7 @@ describe('Byzantine commands', () => {
       tabs.delete(host.node);
       end(mia, mia);
       tabs.set(host.node, hostTab);
-      controllerOf(mia).refreshCollusion();
+      controllerOf(mia).own.refreshCollusion();
       expect(applied).toEqual(['mia pbft correct', 'eve pbft correct']);
     });
 
@@ -370,7 +370,7 @@ describe('Byzantine commands', () => {
       expect(applied).toEqual(['eve pbft correct']);
       version = signChange(version, host, { kind: 'admit', node: mia.node });
       lost.clear();
-      controllerOf(mia).refreshCollusion();
+      controllerOf(mia).own.refreshCollusion();
       expect(colludersOf(eve)).toEqual(['eve', 'mia']);
     });
 
@@ -378,7 +378,7 @@ describe('Byzantine commands', () => {
       version = signChange(version, host, { kind: 'remove', nodes: [mia.node], admitted: [] });
       tabs.delete(mia.node);
       openTab(host);
-      controllerOf(eve).refreshCollusion();
+      controllerOf(eve).own.refreshCollusion();
       expect(applied).toEqual(['eve pbft correct']);
     });
   });

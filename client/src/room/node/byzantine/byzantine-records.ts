@@ -2,8 +2,10 @@ import type { NodeId, RunId } from '@quorate/protocols/core';
 import { byzantineSpecSchema } from '@quorate/runtime/faults';
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
+import type { Listeners } from '../../../net/index.js';
 import { RunIdSchema } from '../../state/document/run-id.js';
-import type { DoneCallback } from '../../state/done-callback.js';
+import { createFailureLogger, type DoneCallback } from '../../state/done-callback.js';
+import type { Saver } from '../../state/saver.js';
 
 /** Maximum number of Byzantine behaviour records that a tab stores, across all runs. */
 const maxByzantineRecords = 256;
@@ -31,19 +33,21 @@ export type ByzantineRecords = readonly ByzantineRecord[];
 
 export const emptyByzantineRecords: ByzantineRecords = [];
 
-type SaveRecords = (records: ByzantineRecords, done: DoneCallback) => void;
+export type ByzantineSaver = Saver<{ readonly byzantine: ByzantineRecords }>;
 
 /** Holds the Byzantine behaviour that this tab knows about, with one record for each node and run. */
 export class ByzantineRecordStore {
   all: ByzantineRecords;
-  readonly #save: SaveRecords;
+  readonly #saver: ByzantineSaver;
+  readonly #changed: Listeners<[]>;
   /** The most recently saved records, as JSON. */
   #saved: string;
 
-  constructor(stored: ByzantineRecords, save: SaveRecords) {
-    this.all = stored;
-    this.#save = save;
-    this.#saved = JSON.stringify(stored);
+  constructor(saver: ByzantineSaver, changed: Listeners<[]>) {
+    this.all = saver.stored.byzantine;
+    this.#saver = saver;
+    this.#changed = changed;
+    this.#saved = JSON.stringify(this.all);
   }
 
   get(run: RunId, node: NodeId): ByzantineRecord | undefined {
@@ -65,11 +69,12 @@ export class ByzantineRecordStore {
     this.all = this.all.filter((record) => record.run !== run || record.node !== node);
   }
 
-  /** Writes the records to disk if they have changed since the last call. */
-  save(done: DoneCallback): void {
+  /** Emits a change, and writes the records to disk if they differ from those of the last call. */
+  save(done: DoneCallback = createFailureLogger('Byzantine behaviour could not be saved to disk')): void {
+    this.#changed.emit();
     const text = JSON.stringify(this.all);
     if (text === this.#saved) return done(null);
     this.#saved = text;
-    this.#save(this.all, done);
+    this.#saver.save({ byzantine: this.all }, done);
   }
 }

@@ -55,6 +55,16 @@ export function getCollusionPlanNumber(spec: ByzantineSpec | null): number | nul
   return spec?.strategies.includes('colluding') === true ? spec.plan : null;
 }
 
+/** Returns the change that ends those of a node's revealed strategies that `spec` lacks, or null if there are none. */
+export function findEndAnnouncement(run: RunEntry | null, node: NodeId, spec: ByzantineSpec | null) {
+  const strategies = (run?.revealed ?? []).flatMap((entry) =>
+    entry.node === node && !entry.ended && !spec?.strategies.includes(entry.strategy) ? entry.strategy : [],
+  );
+  return run && strategies.length > 0
+    ? ({ kind: 'endByzantine', run: run.id, node, strategies } as const)
+    : null;
+}
+
 /** Returns the nodes that are publicly known to collude. */
 export function listPublicColluders({ revealed }: RunEntry): readonly NodeId[] {
   return revealed.flatMap(({ node, strategy, ended }) => (strategy === 'colluding' && !ended ? node : []));

@@ -1,10 +1,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
 import { QuorateError, type QuorateErrorCode } from '../../../api/error.js';
-import type { RoomDocumentVersion } from '../../state/document/signed.js';
 import type { DoneCallback } from '../../state/done-callback.js';
 import { RemoteCommands } from '../remote-commands/remote-commands.js';
-import { CollusionReporter } from './collusion.js';
 
 const refuseWith = (code: QuorateErrorCode) =>
   vi.fn((_to: string, _command: unknown, done: DoneCallback) => done(new QuorateError(code, 'Refused.')));
@@ -28,19 +26,15 @@ test.each([
   ['not-running', true],
   ['unknown-node', false],
   ['bad-fault', false],
-] as const)('resends a withdrawal from collusion that failed with %s: %s', (code, isResent) => {
-  const send = refuseWith(code);
-  const version = {
-    document: { host: 'host', runs: [{ id: 'run', running: true }] },
-    coHostList: { coHosts: [] },
-  };
-  const reporter = new CollusionReporter({
-    document: { version: version as unknown as RoomDocumentVersion },
-    reachability: { findActingTab: ([first]) => first },
-    ownSpec: () => null,
-    send,
-  });
-  reporter.reportChange('run');
-  reporter.refresh();
+] as const)('resends a withdrawal from collusion that failed with %s: %s', async (code, isResent) => {
+  const sim = createSimulatedRoom(4, 3);
+  await sim.waitFor(sim.host.quorate.start({ protocol: 'pbft' }));
+  const { id, quorate, room } = sim.tab(1);
+  sim.advanceUntil(() => quorate.status().run !== null);
+  await sim.waitFor(quorate.byzantine.add(id, 'colluding'));
+  const send = vi.spyOn(RemoteCommands.prototype, 'sendToNode').mockImplementation(refuseWith(code));
+  onTestFinished(() => send.mockRestore());
+  await sim.waitFor(quorate.byzantine.remove(id));
+  room.byzantine.own.refreshCollusion();
   expect(send).toHaveBeenCalledTimes(isResent ? 2 : 1);
 });
