@@ -55,7 +55,7 @@ export type LabProgress = {
   readonly verdict: string | null;
   /** The name of each round's latest verdict, or null if it has none. An unsuccessful replay leaves a round solved. */
   readonly verdicts: readonly (string | null)[];
-  /** The solved rounds. Their verdicts are restored if a concurrent version of the group's document lacks them. */
+  /** The solved rounds. In a group, these and the verdicts come from the members' records. */
   readonly solved?: readonly number[];
 };
 

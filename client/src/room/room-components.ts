@@ -1,5 +1,6 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { Listeners } from '../net/index.js';
+import { GroupFacts } from './groups/group-facts.js';
 import { GroupReports } from './groups/group-reports.js';
 import { GroupSync } from './groups/group-sync.js';
 import { PollAnswers } from './groups/polls/poll-answers.js';
@@ -77,7 +78,8 @@ export function createRoomComponents(options: RoomOptions) {
   const commands = new RemoteCommands({ ...services, tunnels, links, groupSync, dataPlane, clocks });
   const settings = dataPlane.nodeHandle?.settings ?? null;
   const byzantine = new ByzantineController({ ...services, settings, saver, commands });
-  const answers = new PollAnswers({ ...services, saver, commands });
+  const facts = new GroupFacts({ ...services, saver });
+  const answers = new PollAnswers({ ...services, saver, commands, facts });
   const quotaReports = new QuotaReports({ ...services, commands });
 
   document.room.onRejected((from, code, message) =>
@@ -111,6 +113,7 @@ export function createRoomComponents(options: RoomOptions) {
     dataPlane,
     commands,
     byzantine,
+    facts,
     answers,
     quotaReports,
   };

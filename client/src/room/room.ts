@@ -60,6 +60,7 @@ export class Room {
   readonly nodes: RoomComponents['nodes'];
   readonly byzantine: ByzantineController;
   readonly answers: PollAnswers;
+  readonly facts: RoomComponents['facts'];
   readonly groupSync: GroupSync;
   readonly groupReports: GroupReports;
   readonly launchSpare: RoomOptions['launchSpare'];
@@ -103,6 +104,7 @@ export class Room {
     this.onStop(() => this.nodes.stop());
     this.byzantine = components.byzantine;
     this.answers = components.answers;
+    this.facts = components.facts;
     this.groupSync = components.groupSync;
     this.groupReports = components.groupReports;
     this.launchSpare = options.launchSpare;
@@ -436,6 +438,7 @@ export class Room {
     this.#components.dataPlane.applyVersion(version);
     if (document.ended) this.#end('ended');
     else this.answers.correctResult();
+    this.facts.follow();
   }
 
   #followOwnTicket(): void {

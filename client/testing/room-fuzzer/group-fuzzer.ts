@@ -323,7 +323,6 @@ function listAttacks(
   const key = { assignment: assignment.serial, number, generation: getGeneration(assignment, number) };
   const changes: readonly DocumentChange[] = [
     { kind: 'stop', run: run.id },
-    { kind: 'answer', node: attacker.id, question: 'lunch', choice: 'tea' },
     { kind: 'join', node: attacker.id, group: key.number },
     { kind: 'join', node: victim.id, group: key.number + 1 },
     { kind: 'setGroupSettings', settings: { isCalling: true } },

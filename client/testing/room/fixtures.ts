@@ -1,5 +1,6 @@
 import { sha512 } from '@noble/hashes/sha2.js';
 import { equalBytes, type NodeId } from '@quorate/protocols/core';
+import { QuorateError } from '../../src/api/error.js';
 import { Listeners, type SignatureVerifier } from '../../src/net/index.js';
 import { deriveNodeId } from '../../src/node/index.js';
 import { PollAnswers, type PollAnswersDependencies } from '../../src/room/groups/polls/poll-answers.js';
@@ -184,6 +185,9 @@ export function createPollAnswers(
     roster: { get: (node) => createTabRecord(node), list: () => [] },
     reachability: { isPresent: () => true, isLargeRoom: false },
     presence: { own: { write: () => undefined, writeLazily: () => undefined } },
+    facts: {
+      answer: (_question, _choice, done) => done(new QuorateError('no-group', 'There are no groups.')),
+    },
     saver: {
       get stored() {
         return secrets;

@@ -24,6 +24,7 @@ import { checkProtocolOptions, requireProtocol } from '../../api/validation.js';
 import type { Room } from '../room.js';
 import { requireGroupWork } from '../state/changes/activity-checks.js';
 import { type DocumentChangeKind, DocumentChangeSchema } from '../state/changes/changes.js';
+import { GroupAnswerSchema } from '../state/document/group-work.js';
 import { findSpare } from '../state/document/spares.js';
 import { startGroupRun } from '../upkeep/runs/new-run.js';
 import { isFreeCluster, listActiveServers, listPeople } from '../upkeep/runs/table-voters.js';
@@ -194,17 +195,15 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
     }
   }
 
-  answer(question: string, choice: string): Promise<void> {
-    return this.#change('answer', { node: this.#preconditions.room?.self, question, choice });
+  async answer(question: string, choice: string): Promise<void> {
+    const room = this.#preconditions.requireRoom();
+    const answer = parseArguments(GroupAnswerSchema, { node: room.self, question, choice });
+    await promisify((done) => room.facts.answer(answer.question, answer.choice, done));
   }
 
-  /** Validates and makes a change. Scripts can pass values of any type. */
   async #change(kind: DocumentChangeKind, fields: object): Promise<void> {
     const room = this.#preconditions.requireRoom();
-    const change = v.safeParse(DocumentChangeSchema, { kind, ...fields });
-    if (!change.success)
-      throw new QuorateError('bad-options', `Invalid argument: ${describeValidationIssues(change.issues)}.`);
-    await changeRoomDocument(room, change.output);
+    await changeRoomDocument(room, parseArguments(DocumentChangeSchema, { kind, ...fields }));
   }
 
   #requireNode(given: string): string {
@@ -219,6 +218,13 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
 async function waitForArrivals({ reachability, page }: Room): Promise<void> {
   for (let ms = 0; ms < arrivalTimeoutMs && reachability.isAnyoneArriving; ms += arrivalPollMs)
     await new Promise<void>((resolve) => void page.scheduler.after(arrivalPollMs, resolve));
+}
+
+/** Validates the arguments of a call. Scripts can pass values of any type. */
+function parseArguments<Output>(schema: v.GenericSchema<unknown, Output>, given: object): Output {
+  const result = v.safeParse(schema, given);
+  if (result.success) return result.output;
+  throw new QuorateError('bad-options', `Invalid argument: ${describeValidationIssues(result.issues)}.`);
 }
 
 function checkActivity(activity: GroupActivity): GroupActivity {

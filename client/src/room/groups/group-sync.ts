@@ -23,7 +23,7 @@ const visitorTimeoutMs = 12_000;
 type GroupMessage = Extract<ControlMessage, { type: 'group' }>;
 
 /**
- * Exchanges a group's document among its members and visitors, and determines which member acts for the group.
+ * Exchanges a group's document and records among its members and visitors, and determines which member acts for it.
  * A visitor is a teacher or a projector page that has opened the group.
  */
 export class GroupSync {
@@ -44,6 +44,9 @@ export class GroupSync {
     this.#context = context;
     context.document.onGroupSigned(() => {
       for (const peer of this.#peers) this.sendDocument(peer);
+    });
+    context.document.records.onChange((signed, isOwn) => {
+      if (isOwn) for (const peer of this.#peers) this.#send(peer, 'record', { records: [signed] });
     });
   }
 
@@ -153,17 +156,18 @@ export class GroupSync {
   }
 
   sendDocument(peer: NodeId): void {
-    this.#send(peer, 'version', true);
+    this.#send(peer, 'version', { document: this.#replica?.version?.signed ?? null });
   }
 
   receive(from: NodeId, message: GroupMessage): void {
     // The periodic digest repairs a version that is dropped here.
-    if (message.document !== null && !this.#context.quotas.admit('groupVersions', from)) return;
+    const signatures = Number(message.document !== null) + (message.records?.length ?? 0);
+    if (signatures > 0 && !this.#context.quotas.admit('groupVersions', from, signatures)) return;
     // The version of the room document that starts the group may still be being verified.
     this.#context.document.room.whenSettled(() => this.#receive(from, message));
   }
 
-  #receive(from: NodeId, { key, purpose, digest, document, canReport }: GroupMessage): void {
+  #receive(from: NodeId, { key, purpose, digest, document, records = [], canReport }: GroupMessage): void {
     const replica = this.#replica;
     if (replica === null || !isSameGroup(key, replica.key) || !this.#admit(from)) return;
     if (document !== null) replica.offer(from, document, false);
@@ -171,17 +175,26 @@ export class GroupSync {
     const isNew = !this.#contacts.has(from);
     if (isNew) this.#contacts.set(from, false);
     const differs = digest !== this.#digest;
-    if (purpose === 'open' || (purpose === 'digest' && differs)) this.#send(from, 'version', differs);
+    const held = this.#context.document.records;
+    const state = {
+      document: replica.version?.signed ?? null,
+      records: held.all.map(({ signed }) => signed),
+    };
+    if (purpose === 'open' || (purpose === 'digest' && differs))
+      this.#send(from, 'version', differs ? state : {});
     if (isNew && purpose !== 'version' && differs) this.#send(from, 'digest');
     if (isNew || purpose === 'open') this.#met.emit(from);
-    if (purpose !== 'version' && differs) return;
-    replica.whenSettled(() => {
-      const wasOutdated = this.mayBeOutdated;
-      if (this.#replica === replica && this.#contacts.has(from)) this.#contacts.set(from, true);
-      if (wasOutdated) this.#context.changed.emit();
-      if (this.#members.includes(from)) replica.markShared();
-      this.#checkCaughtUp();
+    held.offer(records, () => {
+      if (purpose === 'version' || !differs) replica.whenSettled(() => this.#haveVersionOf(from, replica));
     });
+  }
+
+  #haveVersionOf(peer: NodeId, replica: GroupDocumentReplica): void {
+    const wasOutdated = this.mayBeOutdated;
+    if (this.#replica === replica && this.#contacts.has(peer)) this.#contacts.set(peer, true);
+    if (wasOutdated) this.#context.changed.emit();
+    if (this.#members.includes(peer)) replica.markShared();
+    this.#checkCaughtUp();
   }
 
   /** Returns whether a tab may follow the group, and registers it as a visitor if it is not a member. */
@@ -194,13 +207,24 @@ export class GroupSync {
     return true;
   }
 
-  #send(peer: NodeId, purpose: GroupMessage['purpose'], hasDocument = false): void {
+  #send(
+    peer: NodeId,
+    purpose: GroupMessage['purpose'],
+    content: Partial<Pick<GroupMessage, 'document' | 'records'>> = {},
+  ): void {
     if (this.#replica === null) return;
     const { controlPlane, reachability } = this.#context;
-    const { key, version, room } = this.#replica;
-    const document = hasDocument ? (version?.signed ?? null) : null;
+    const { key, room } = this.#replica;
     const canReport = !listSigners(room).some((teacher) => reachability.hasFailedLink(teacher));
-    controlPlane.send(peer, { type: 'group', key, purpose, digest: this.#digest, document, canReport });
+    controlPlane.send(peer, {
+      type: 'group',
+      key,
+      purpose,
+      digest: this.#digest,
+      canReport,
+      document: null,
+      ...content,
+    });
   }
 
   #checkCaughtUp(): void {
@@ -225,14 +249,15 @@ export class GroupSync {
     if (!isInherited && isController(document.version, version.signer)) return;
     if (!this.#isCaughtUp || this.isCutOff || !this.#members.includes(self)) return;
     this.#isResigning = true;
-    document.change({ kind: 'restoreResults', lab: null, answers: [] }, self, (error) => {
+    document.change({ kind: 'countersign' }, self, (error) => {
       this.#isResigning = false;
       createFailureLogger('The group document could not be signed again')(error);
     });
   }
 
   get #digest(): number {
-    return hashText(this.#replica?.version?.digest ?? '');
+    const records = this.#context.document.records.all.map(({ author, sequence }) => author + sequence);
+    return hashText([this.#replica?.version?.digest, ...records].join());
   }
 
   get #members(): readonly NodeId[] {

@@ -19,6 +19,7 @@ import { findSpare } from '../../state/document/spares.js';
 import { createFailureLogger, type DoneCallback } from '../../state/done-callback.js';
 import type { RoomDocuments } from '../../state/replication/room-documents.js';
 import type { Saver } from '../../state/saver.js';
+import type { GroupFacts } from '../group-facts.js';
 import { emptyStoredAnswers, type StoredPollAnswers } from './stored-answers.js';
 
 /**
@@ -37,6 +38,7 @@ export type PollAnswersDependencies = {
     readonly own: Pick<OwnRecord, 'write' | 'writeLazily'>;
   };
   readonly saver: Saver<{ readonly answers: StoredPollAnswers }>;
+  readonly facts: Pick<GroupFacts, 'answer'>;
   readonly commands: Pick<RemoteCommands, 'change' | 'answer'>;
 };
 
@@ -123,14 +125,8 @@ export class PollAnswers {
     const poll = this.#poll;
     const refusal = checkAnswer(poll, poll?.serial ?? 0, choice);
     if (refusal !== null) return done(refusal);
-    if (poll !== null && this.#group !== undefined) {
-      const answer = {
-        question: getPollQuestion(poll),
-        node: this.#context.self,
-        choice: poll.choices[choice] ?? '',
-      };
-      return this.#context.commands.change({ kind: 'answer', ...answer }, done);
-    }
+    if (poll !== null && this.#group !== undefined)
+      return this.#context.facts.answer(getPollQuestion(poll), poll.choices[choice] ?? '', done);
     this.#settle(null);
     this.#onSettled = done;
     this.#save({ ...(this.#current() ?? this.#empty()), pending: choice }, reportSaveError);

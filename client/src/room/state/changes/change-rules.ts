@@ -69,8 +69,7 @@ const changeRules: { readonly [Kind in DocumentChangeKind]: ChangeRule<Kind> } =
   reveal: { ...runReport, who: may.controllersOrSubject, madeAgainst: revealed },
   endByzantine: { ...runReport, who: may.controllersOrSubject, madeAgainst: revealed, isAutomatic: true },
   setVerdict: { ...runReport, who: may.controllers, madeAgainst: activity, isAutomatic: true },
-  restoreResults: { ...runReport, who: may.controllers, madeAgainst: nothing, isAutomatic: true },
-  answer: { ...runReport, who: may.answerers, madeAgainst: nothing },
+  countersign: { ...runReport, who: may.controllers, madeAgainst: nothing, isAutomatic: true },
 
   openPoll: { ...runControl, who: may.controllers },
   advancePoll: { ...runControl, who: may.controllers, madeAgainst: poll },

@@ -21,8 +21,6 @@ import {
 } from '../document/document.js';
 import {
   GroupActivitySchema,
-  GroupAnswerSchema,
-  GroupAnswersSchema,
   GroupListSchema,
   GroupNumberSchema,
   LabCheckpointSchema,
@@ -165,19 +163,14 @@ export const DocumentChangeSchema = v.variant('kind', [
   v.object({ kind: v.literal('pauseGroups'), paused: v.boolean() }),
   v.object({ kind: v.literal('moveGroups'), round: RoundSchema }),
   v.object({ kind: v.literal('setLab'), lab: LabProgressSchema }),
-  /** Adds the solved rounds and the answers of a replaced version, unless the document has them. */
-  v.object({
-    kind: v.literal('restoreResults'),
-    lab: v.nullable(v.pick(LabProgressSchema, ['verdicts', 'solved'])),
-    answers: GroupAnswersSchema,
-  }),
+  /** Changes nothing, but gives a group's version a signer whom the other members accept. */
+  v.object({ kind: v.literal('countersign') }),
   /** Returns to the activity of a replaced version of the room document. */
   v.object({ kind: v.literal('restoreActivity'), activity: ActivitySchema }),
   /** Changes nothing, but outranks the controls that an absent person has made alone. */
   v.object({ kind: v.literal('reaffirm') }),
   /** Replaces the settings that it names. */
   v.object({ kind: v.literal('setGroupSettings'), settings: GroupSettingsSchema }),
-  v.object({ kind: v.literal('answer'), ...GroupAnswerSchema.entries }),
   v.object({ kind: v.literal('setStudentPermissions'), permissions: v.picklist(studentPermissionLevels) }),
   v.object({ kind: v.literal('recordParticipation'), wanted: v.boolean() }),
   v.object({ kind: v.literal('setPresets'), presets: PresetValuesSchema }),

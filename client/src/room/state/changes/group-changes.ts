@@ -1,13 +1,9 @@
 import { nextCounterValue } from '@quorate/protocols/core';
 import { isHostOrCoHost } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
-import { initialProgress } from '../../../api/labs.js';
-import { isSeatingFixed, maxGroupMembers } from '../../../api/seating.js';
-import type { GroupAnswer, GroupAssignment, GroupLessonProgress, LabProgress } from '../../../api/types.js';
+import { isSeatingFixed } from '../../../api/seating.js';
+import type { GroupAssignment, GroupLessonProgress, LabProgress } from '../../../api/types.js';
 import { type GroupState, type RoomDocument, stopRuns } from '../document/document.js';
-import { listMissingAnswers, maxGroupAnswers } from '../document/group-work.js';
-import { listLostRounds } from '../document/lab.js';
-import { getPollQuestion, isPollAcceptingAnswers } from '../document/poll.js';
 import { requireGroup, requireGroupWork } from './activity-checks.js';
 import type { ChangeContext, ChangeOf, Reducers } from './changes.js';
 import { mergeSeating } from './seat-changes.js';
@@ -21,11 +17,10 @@ export const groupReducers = {
     return updateAssignment(document, { move: { serial, round } });
   },
   setLab: (document, { lab }) => ({ group: setLab(requireGroup(document), lab) }),
-  restoreResults: (document, change) => ({ group: restoreResults(document, change) }),
+  countersign: () => ({}),
   restoreActivity,
   setGroupLesson: (document, { lesson }) => ({ group: setLesson(document, lesson) }),
   setGroupSettings: (document, { settings }) => ({ group: { ...requireGroup(document), ...settings } }),
-  answer: (document, change) => ({ group: recordAnswer(document, change) }),
 } satisfies Partial<Reducers>;
 
 function assign(
@@ -57,26 +52,6 @@ function setLab(group: GroupState, lab: LabProgress): GroupState {
   throw new QuorateError('conflict', 'Another member has just changed the progress of the lab.');
 }
 
-function restoreResults(document: RoomDocument, { lab, answers }: ChangeOf<'restoreResults'>): GroupState {
-  let group = requireGroup(document);
-  for (const answer of listMissingAnswers(answers, group))
-    if (!isQuestionClosed(document, answer.question)) group = recordAnswer({ ...document, group }, answer);
-  return lab === null ? group : mergeLab(group, lab);
-}
-
-function mergeLab(group: GroupState, replaced: Pick<LabProgress, 'verdicts' | 'solved'>): GroupState {
-  const lost = listLostRounds(replaced, group.lab);
-  if (lost.length === 0) return group;
-  const lab = group.lab ?? initialProgress;
-  const length = Math.max(lab.verdicts.length, ...lost);
-  const verdicts = Array.from(
-    { length },
-    (_, i) => (lost.includes(i + 1) ? replaced : lab).verdicts[i] ?? null,
-  );
-  const solved = [...new Set([...(lab.solved ?? []), ...lost])];
-  return { ...group, lab: { ...lab, revision: lab.revision + 1, verdicts, solved } };
-}
-
 function setLesson(document: RoomDocument, lesson: GroupLessonProgress): GroupState {
   const group = requireGroup(document);
   if (group.lesson === null) throw new QuorateError('not-running', 'The group is not taking a lesson.');
@@ -86,26 +61,6 @@ function setLesson(document: RoomDocument, lesson: GroupLessonProgress): GroupSt
     throw new QuorateError('conflict', 'Another member has just changed the place in the lesson.');
   const furthestStep = Math.max(group.lesson.furthestStep, lesson.step);
   return { ...group, lesson: { ...lesson, furthestStep } };
-}
-
-function isQuestionClosed({ group, poll }: RoomDocument, question: string): boolean {
-  // A lesson has no poll. The question of its step N has the key `lesson/N`.
-  return group?.lesson
-    ? Number(question.split('/')[1]) < group.lesson.furthestStep
-    : poll !== null && getPollQuestion(poll) === question && !isPollAcceptingAnswers(poll);
-}
-
-function recordAnswer(document: RoomDocument, { question, node, choice }: GroupAnswer): GroupState {
-  const group = requireGroup(document);
-  if (!group.members.includes(node))
-    throw new QuorateError('no-group', 'Only the members of a group answer.');
-  if (isQuestionClosed(document, question))
-    throw new QuorateError('no-poll', 'The poll no longer accepts answers.');
-  const others = group.answers.filter((answer) => answer.node !== node || answer.question !== question);
-  // Each member has an equal share, so that nobody can displace another member's answers.
-  const surplus = others.filter((answer) => answer.node === node).at(-maxGroupAnswers / maxGroupMembers);
-  const kept = others.filter((answer) => answer !== surplus);
-  return { ...group, answers: [...kept, { question, node, choice }].slice(-maxGroupAnswers) };
 }
 
 /** Returns the activity of a replaced version, with the removals and the new seats of `document`. */

@@ -2,13 +2,7 @@ import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
 import { QuorateError } from '../../../api/error.js';
 import { resumeRun } from '../document/breakpoints.js';
 import { findActiveRun, type RoomDocument, updateRun } from '../document/document.js';
-import {
-  getPollQuestion,
-  isPollAcceptingAnswers,
-  type Poll,
-  type PollContent,
-  pollPhases,
-} from '../document/poll.js';
+import { isPollAcceptingAnswers, type Poll, type PollContent, pollPhases } from '../document/poll.js';
 import { assertNoGroupWork } from './activity-checks.js';
 import type { Reducers } from './changes.js';
 
@@ -17,7 +11,7 @@ type Fields = Pick<RoomDocument, 'poll' | 'runs'>;
 export const pollReducers = {
   openPoll(document, { content }, { signer }) {
     assertNoGroupWork(document);
-    return { ...openPoll(document, content, signer), ...clearAnswers(document, getPollQuestion(content)) };
+    return openPoll(document, content, signer);
   },
   /** A poll never moves back. Its run resumes when it stops accepting answers, unless `keepsRunPaused` is set. */
   advancePoll(document, { serial, phase, outcome }) {
@@ -59,12 +53,6 @@ function openPoll(document: RoomDocument, content: PollContent, by: NodeId): Fie
   if (run === null) throw new QuorateError('not-running', 'The run that the poll is about has been stopped.');
   const keepsRunPaused = run.paused;
   return { poll: { ...poll, keepsRunPaused }, runs: updateRun(document.runs, content.run, { paused: true }) };
-}
-
-/** Discards a group's earlier answers to a question. */
-function clearAnswers({ group }: RoomDocument, question: string): Partial<RoomDocument> {
-  if (group === undefined) return {};
-  return { group: { ...group, answers: group.answers.filter((answer) => answer.question !== question) } };
 }
 
 /**

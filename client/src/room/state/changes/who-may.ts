@@ -5,7 +5,6 @@ import type { SeatClaim } from '../../../api/groups.js';
 import { findClaimedGroup, findGroupOf } from '../../../api/seating.js';
 import { mayRevokeKey } from '../document/replaced-keys.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
-import { findSpare } from '../document/spares.js';
 import type { DocumentChange, DocumentChangeKind } from './changes.js';
 import {
   checkControlPermission,
@@ -41,8 +40,6 @@ export const controllers: Permission = (version, by) => allowIf(isController(ver
 /** The controllers, and students with full permissions. */
 export const operators: Permission = (version, by) =>
   isBlockedByPoll(version, by) ? 'poll-open' : checkControlPermission(version, by);
-export const answerers: Permission = (version, by, change) =>
-  findSpare(version.document, by) ? 'no-group' : controllers(version, by, change);
 
 /** The operators. Students may not run code on other tabs, so a group runs a program only if it is assigned one. */
 export const starters: Permission = (version, by, change) => {

@@ -5,16 +5,24 @@ import { encodeValue } from '@quorate/protocols/encoding';
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { defaultGroupSettings, GroupSettingsSchema } from '../../../api/groups.js';
+import { initialProgress } from '../../../api/labs.js';
 import { maxGroupMembers } from '../../../api/seating.js';
 import type { GroupAssignment, GroupLessonProgress, LabProgress } from '../../../api/types.js';
 import type { SignatureVerifier } from '../../../net/index.js';
 import { deriveNodeId } from '../../../node/index.js';
 import { type RoomDocument, RoomDocumentSchema, type RunEntry } from './document.js';
-import { GroupAnswersSchema, GroupNumberSchema } from './group-work.js';
-import { LabProgressSchema } from './lab.js';
+import { GroupAnswerSchema, GroupNumberSchema } from './group-work.js';
+import { LabProgressSchema, RoundResultsSchema, toOutcomes } from './lab.js';
 import { GroupLessonSchema, maxScenes } from './lesson.js';
-import { reassignAnswers } from './replaced-keys.js';
-import { parsePart, SignedDocumentSchema, type Signer } from './signed.js';
+import {
+  type AuthoredRecord,
+  listRecordedAnswers,
+  type RecordedResult,
+  selectAnswers,
+  selectResults,
+} from './member-record.js';
+import { getPollQuestion, isPollAcceptingAnswers } from './poll.js';
+import { parsePart, type SignedBody, type Signer } from './signed.js';
 
 /** Identifies a group's document: the serial number of the assignment, and the group's number and generation. */
 export const GroupKeySchema = v.object({
@@ -30,47 +38,55 @@ const AuthorsSchema = v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(maxAu
 
 /**
  * A group document has the fields of the room document that describe an activity, and takes their place for the
- * group's members. Any member can sign it, so the group needs neither the host nor a particular member.
+ * group's members. Any member can sign it, so the group needs neither the host nor a particular member. It has the
+ * controls. The answers and the rounds' results are in the members' records.
  */
 const GroupDocumentSchema = v.object({
   ...v.pick(RoomDocumentSchema, ['host', 'version', 'witnessed', 'changes', 'speed', 'runs', 'poll']).entries,
   ...GroupKeySchema.entries,
-  /** The number of moves to another round or scene. A move without a witness counts only after a solved round. */
   progress: CounterSchema,
-  /** The number of changes that start a run or change `lab` or `lesson`. */
   steps: CounterSchema,
-  /** The number of those changes that a witness has accepted, except the runs that arrivals have started. */
-  witnessedSteps: CounterSchema,
-  /** The number of times that two members have reaffirmed the document after a break. */
   reaffirmed: CounterSchema,
   /** The tabs that signed earlier versions or requested changes. A signer that omits itself is added by the next one. */
   authors: AuthorsSchema,
   settings: GroupSettingsSchema,
-  lab: v.nullable(LabProgressSchema),
+  lab: v.nullable(v.omit(LabProgressSchema, ['verdicts', 'solved'])),
   lesson: v.nullable(GroupLessonSchema),
-  answers: GroupAnswersSchema,
+  /** The outcome of the latest attempt that changed one. Each member who sees it adds it to their record. */
+  latestResults: RoundResultsSchema,
+  /** For each closed question, the answers that the member who closed it had received. Later ones do not count. */
+  closed: v.pipe(
+    v.array(
+      v.object({
+        question: GroupAnswerSchema.entries.question,
+        answers: v.pipe(v.array(v.omit(GroupAnswerSchema, ['question'])), v.maxLength(maxGroupMembers)),
+      }),
+    ),
+    v.maxLength(maxScenes),
+  ),
 });
 export type GroupDocument = Omit<v.InferOutput<typeof GroupDocumentSchema>, 'lab'> & {
-  readonly lab: LabProgress | null;
+  readonly lab: Omit<LabProgress, 'verdicts' | 'solved'> | null;
 };
 
-/** The counters that order a group's versions, from the most significant one. The version number follows them. */
-export const rankFields = ['progress', 'witnessedSteps', 'witnessed', 'reaffirmed', 'steps'] as const;
+/**
+ * The counters that order a group's versions. The version whose loss would cost people more wins, so they count, from
+ * the most significant one:
+ *
+ * - `progress`: moves to another round or scene;
+ * - `steps`: witnessed new runs, and witnessed steps within a round or a lesson;
+ * - `witnessed`: all witnessed controls, such as a pause;
+ * - `reaffirmed`: the times that two members have continued after a break.
+ *
+ * The version number breaks ties, so whatever a tab has changed alone ranks last.
+ */
+export const rankFields = ['progress', 'steps', 'witnessed', 'reaffirmed'] as const;
 export type GroupRank = Pick<GroupDocument, (typeof rankFields)[number]>;
-export const lowestRank: GroupRank = {
-  progress: 0,
-  witnessedSteps: 0,
-  witnessed: 0,
-  reaffirmed: 0,
-  steps: 0,
-};
-
-export const SignedGroupDocumentSchema = v.pick(SignedDocumentSchema, ['body', 'key', 'signature']);
-export type SignedGroupDocument = v.InferOutput<typeof SignedGroupDocumentSchema>;
+export const lowestRank: GroupRank = { progress: 0, steps: 0, witnessed: 0, reaffirmed: 0 };
 
 export type GroupDocumentVersion = {
   /** Null for a generation's first version, which every member derives for itself. */
-  readonly signed: SignedGroupDocument | null;
+  readonly signed: SignedBody | null;
   readonly document: GroupDocument;
   readonly signer: NodeId;
   /** The digest of the document's bytes, as a string. */
@@ -92,8 +108,8 @@ export function createGroupVersion(
   key: GroupKey,
   inherited?: Partial<GroupDocument>,
 ): GroupDocumentVersion {
-  const activity = { speed, runs: [], poll: null, lesson: null, lab: null, answers: [], settings: {} };
-  const history = { ...lowestRank, version: 0, changes: [], authors: [] };
+  const activity = { speed, runs: [], poll: null, lesson: null, lab: null, settings: {} };
+  const history = { ...lowestRank, version: 0, changes: [], authors: [], latestResults: [], closed: [] };
   return {
     signed: null,
     signer: host,
@@ -103,7 +119,7 @@ export function createGroupVersion(
 }
 
 /** Decodes a version without checking its signer or signature. Throws `InvalidDocumentVersionError`. */
-export function decodeGroupVersion(signed: SignedGroupDocument): GroupDocumentVersion {
+export function decodeGroupVersion(signed: SignedBody): GroupDocumentVersion {
   const document = parsePart(GroupDocumentSchema, signed.body, 'document');
   return { signed, document, signer: deriveNodeId(signed.key), digest: sha256(signed.body).join() };
 }
@@ -120,11 +136,19 @@ export function verifyGroupSignature(
 /** Signs the group's part of a combined document. Calls `done` with null if signing fails. */
 export function signGroupDocument(
   signer: Signer,
-  header: GroupKey & GroupRank & Pick<GroupDocument, 'authors'>,
-  { host, version, changes, speed, runs, poll, group }: RoomDocument,
-  done: (signed: SignedGroupDocument | null) => void,
+  header: GroupKey &
+    GroupRank &
+    Pick<GroupDocument, 'authors'> &
+    Partial<Pick<GroupDocument, 'latestResults'>>,
+  document: RoomDocument,
+  done: (signed: SignedBody | null) => void,
 ): void {
+  const { host, version, changes, speed, runs, poll, group } = document;
+  const { verdicts: _, solved: __, ...lab } = group?.lab ?? initialProgress;
+  const listAnswers = (closed: string) =>
+    group?.answers.flatMap(({ question, ...answer }) => (question === closed ? answer : [])) ?? [];
   const body = encodeValue({
+    latestResults: [],
     ...header,
     host,
     version,
@@ -134,9 +158,9 @@ export function signGroupDocument(
     runs: runs
       .slice(-maxRunsInGroup)
       .map((run) => (run.protocol === 'custom' ? { ...run, options: {} } : run)),
-    lab: group?.lab ?? null,
+    lab: group?.lab ? lab : null,
     lesson: group?.lesson ?? null,
-    answers: group?.answers ?? [],
+    closed: listClosedQuestions(document).map((question) => ({ question, answers: listAnswers(question) })),
     settings: v.parse(GroupSettingsSchema, group ?? {}),
   } satisfies GroupDocument);
   signer.sign(concatBytes(tag, body), (signature) =>
@@ -155,23 +179,62 @@ export function compareGroupVersions(a: GroupDocumentVersion, b: GroupDocumentVe
   );
 }
 
-/** Returns the room document with a group's activity in place of the room's. */
-export function combineDocuments(room: RoomDocument, group: GroupDocument): RoomDocument {
-  const { number, version, changes, speed, poll, lab } = group;
-  const settings = { ...defaultGroupSettings, ...group.settings };
-  const answers = reassignAnswers(room, group.answers);
+/** Returns the room document with a group's activity in place of the room's, and with its members' facts. */
+export function combineDocuments(
+  room: RoomDocument,
+  group: GroupDocument,
+  records: readonly AuthoredRecord[],
+): RoomDocument {
+  const { number, version, changes, speed, poll } = group;
   const members = room.groupWork?.groups.find((each) => each.number === number)?.members ?? [];
   const runs = group.runs.map((run) => withAssignedProgram(run, room.groupWork?.assignment?.activity));
   const lesson = resolveLessonProgress(group.lesson, room.groupWork?.assignment);
-  return {
-    ...room,
-    version,
-    changes,
-    speed,
-    runs,
-    poll,
-    group: { ...settings, number, members, lab, lesson, answers },
-  };
+  const lab = resolveLabProgress(room, group, records);
+  // The teacher's move to an earlier step opens its question again.
+  const stillClosed = listClosedQuestions({ poll, group: { lesson } });
+  const closed = group.closed.filter(({ question }) => stillClosed.includes(question));
+  const answers = selectAnswers(room, members, [
+    ...listRecordedAnswers(records, group).filter(
+      (answer) => !closed.some(({ question }) => question === answer.question),
+    ),
+    ...closed.flatMap(({ question, answers }) => answers.map((answer) => ({ question, ...answer }))),
+  ]);
+  const state = { ...defaultGroupSettings, ...group.settings, number, members, lab, lesson, answers };
+  return { ...room, version, changes, speed, runs, poll, group: state };
+}
+
+/** Returns the questions that accept no answers: that of a closed poll, or those of the lesson steps that a group has passed. */
+export function listClosedQuestions({
+  poll,
+  group,
+}: Pick<RoomDocument, 'poll'> & { readonly group?: Pick<GroupDocument, 'lesson'> }): string[] {
+  if (group?.lesson)
+    return Array.from({ length: group.lesson.furthestStep - 1 }, (_, i) => `lesson/${i + 1}`);
+  return poll === null || isPollAcceptingAnswers(poll) ? [] : [getPollQuestion(poll)];
+}
+
+/** Returns the document's `latestResults` as a member records them. */
+export function listLatestResults(room: RoomDocument, group: GroupDocument): RecordedResult[] {
+  const { assignment, number, generation } = group;
+  const lab = findAssignedLab(room);
+  return lab === null
+    ? []
+    : group.latestResults.map((each) => ({ ...each, assignment, number, generation, lab }));
+}
+
+function findAssignedLab({ groupWork }: RoomDocument): string | null {
+  return groupWork?.assignment?.activity.kind === 'lab' ? groupWork.assignment.activity.id : null;
+}
+
+function resolveLabProgress(
+  room: RoomDocument,
+  group: GroupDocument,
+  records: readonly AuthoredRecord[],
+): LabProgress | null {
+  const all = [...records.flatMap(({ results }) => results), ...listLatestResults(room, group)];
+  const results = selectResults(all, { ...group, lab: findAssignedLab(room) ?? '' });
+  if (group.lab === null && results.length === 0) return null;
+  return { ...(group.lab ?? initialProgress), ...toOutcomes(results) };
 }
 
 /** Returns a group's place in its lesson, if it has one. The start and the teacher's moves need no member's change. */

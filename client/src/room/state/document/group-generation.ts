@@ -1,19 +1,17 @@
 import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
-import { computeEncodedLength } from '@quorate/protocols/encoding';
 import { initialProgress } from '../../../api/labs.js';
 import { findGroupOf, moveToGroup } from '../../../api/seating.js';
 import type { GroupAssignment, GroupWork } from '../../../api/types.js';
 import type { RoomDocument } from './document.js';
 import { type GroupDocument, type GroupDocumentVersion, lowestRank } from './group-document.js';
-import { getCurrentKey, listDistrusted, reassignAnswers } from './replaced-keys.js';
+import { listNewResults } from './lab.js';
+import { getCurrentKey } from './replaced-keys.js';
 import { findSpare } from './spares.js';
 
 /* A member can sign anything into its group's document, so its removal starts a new generation of that document. */
 
 /** Correct members never reach this version or revision number. */
 const maxInheritedCounter = 1_000_000;
-/** Correct answers are shorter than this. Longer ones could fill the new document. */
-const maxInheritedAnswerBytes = 160;
 
 export function getGeneration({ generations }: GroupAssignment, group: number): number {
   return generations?.find(({ number }) => number === group)?.generation ?? 0;
@@ -47,11 +45,18 @@ function startGenerations(work: GroupWork, removed: readonly NodeId[]): GroupWor
 export type Inheritance = (earlier: GroupDocument, room: RoomDocument) => Partial<GroupDocument>;
 
 /** Keeps the round. The attempt at it starts again. */
-export const inheritLab: Inheritance = ({ lab }, room) => {
+export const inheritLab: Inheritance = ({ lab, latestResults }, room) => {
   if (lab === null || room.groupWork?.assignment?.activity.kind !== 'lab') return {};
-  const { round, verdicts, solved = [] } = lab;
-  const phase = lab.phase === 'finished' && verdicts[round - 1] ? 'finished' : 'predict';
-  return { lab: { ...initialProgress, ...inheritCounters(lab, room), round, phase, verdicts, solved } };
+  const { round } = lab;
+  const isFinished = lab.phase === 'finished' && latestResults.some((result) => result.round === round);
+  return {
+    lab: {
+      ...initialProgress,
+      ...inheritCounters(lab, room),
+      round,
+      phase: isFinished ? 'finished' : 'predict',
+    },
+  };
 };
 
 export const inheritLesson: Inheritance = ({ lesson }, room) =>
@@ -85,40 +90,16 @@ export function inheritProgress(
   const servers = (earlier.runs.at(-1)?.servers ?? []).map((node) => findSpare(room, node)?.holder ?? node);
   const involved = [...authors, ...(earlier.lab?.players ?? []), ...servers];
   const kept = involved.every(isTrusted) ? { ...earlier, authors } : inheritChanges(document, room);
-  const answers = reassignAnswers(room, earlier.answers).filter(
-    (answer) => members.includes(answer.node) && computeEncodedLength(answer) <= maxInheritedAnswerBytes,
-  );
   // Progress is counted as after a restart, so that a returning member's old version cannot replace later rounds.
   const progress = kept.lab?.round ?? kept.lesson?.step ?? 0;
-  return { ...kept, ...lowestRank, progress, answers, version: advance(earlier.version) };
-}
-
-/** Returns the results with which a group starts a lab again. Those of a document with a removed author may be forged. */
-export function inheritResults(
-  room: RoomDocument,
-  { document: { lab, authors }, signer }: GroupDocumentVersion,
-): Partial<GroupDocument> {
-  const distrusted = listDistrusted(room);
-  if (!lab?.solved?.length || [...authors, signer].some((node) => distrusted.includes(node))) return {};
-  const { solved } = lab;
-  const verdicts = lab.verdicts.map((verdict, i) => (solved.includes(i + 1) ? verdict : null));
-  // `GroupSync` signs an inherited version above 0, which then reaches the members who missed those rounds.
-  return { version: 1, lab: { ...initialProgress, verdicts, solved } };
+  return { ...kept, ...lowestRank, progress, version: advance(earlier.version) };
 }
 
 /** Returns the progress from which a member without the group's document starts. Any signed version replaces it. */
 export function restoreCheckpoint({ groupWork }: RoomDocument, group: number): Partial<GroupDocument> {
   const checkpoint = groupWork?.assignment?.checkpoints?.find(({ number }) => number === group);
   if (checkpoint === undefined) return {};
-  const { revision, round, move, verdicts, solved = [] } = checkpoint;
-  return {
-    lab: {
-      ...initialProgress,
-      revision: Math.min(revision, maxInheritedCounter),
-      round,
-      move,
-      verdicts,
-      solved,
-    },
-  };
+  const { round, move } = checkpoint;
+  const revision = Math.min(checkpoint.revision, maxInheritedCounter);
+  return { lab: { ...initialProgress, revision, round, move }, latestResults: listNewResults(checkpoint) };
 }

@@ -6,8 +6,9 @@ import type { AnswerTally, GroupAnswer } from '../../../api/types.js';
 import { LabProgressSchema } from './lab.js';
 import { WordingSchema } from './lesson.js';
 
-/** Maximum number of answers that a group keeps. The oldest is dropped first. */
-export const maxGroupAnswers = 16 * maxGroupMembers;
+/** Maximum number of a member's answers that count. The oldest is dropped first. */
+export const maxAnswersPerSeat = 16;
+const maxGroupAnswers = maxAnswersPerSeat * maxGroupMembers;
 /** Maximum number of claims, and of former seats. A key has one entry in each list, so it cannot displace another's. */
 export const maxSeatEntries = signalingLimits.maxMembers;
 
@@ -97,11 +98,6 @@ export const GroupWorkSchema = v.object({
 });
 
 export const GroupAnswerSchema = v.object({ question: NameSchema, node: NodeIdSchema, choice: NameSchema });
-export const GroupAnswersSchema = v.pipe(
-  v.array(GroupAnswerSchema),
-  v.maxLength(maxGroupAnswers),
-  v.readonly(),
-);
 
 export const AnswerTalliesSchema = v.pipe(
   v.array(
@@ -110,18 +106,6 @@ export const AnswerTalliesSchema = v.pipe(
   v.everyItem(({ respondents, choices }) => choices.length > 0 && choices.length === respondents.length),
   v.check((tallies) => tallies.flatMap(({ choices }) => choices).length <= maxGroupAnswers),
 );
-
-/** Returns the answers whose authors are members of a group and have no answer to the same question in it. */
-export function listMissingAnswers(
-  answers: readonly GroupAnswer[],
-  group: { readonly members: readonly string[]; readonly answers: readonly GroupAnswer[] },
-): GroupAnswer[] {
-  return answers.filter(
-    ({ node, question }) =>
-      group.members.includes(node) &&
-      !group.answers.some((each) => each.node === node && each.question === question),
-  );
-}
 
 /** Returns the answers in the form that the teacher receives. */
 export function tallyAnswers(answers: readonly GroupAnswer[]): readonly AnswerTally[] {

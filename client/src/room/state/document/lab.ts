@@ -40,10 +40,35 @@ export const LabProgressSchema = v.object({
   solved: v.exactOptional(v.pipe(v.array(RoundSchema), v.maxLength(maxRounds), v.readonly())),
 });
 
-/** Returns the rounds that are solved in `before` but not in `after`. */
-export function listLostRounds(
-  before: Pick<LabProgress, 'solved'>,
-  after: LabProgress | null,
-): readonly number[] {
-  return before.solved?.filter((round) => !after?.solved?.includes(round)) ?? [];
+/** The outcome of an attempt at a round. `revision` is that of the `LabProgress` which first had it. */
+export const RoundResultSchema = v.object({
+  round: RoundSchema,
+  verdict: NameSchema,
+  isSolved: v.boolean(),
+  revision: CounterSchema,
+});
+export const RoundResultsSchema = v.pipe(v.array(RoundResultSchema), v.maxLength(maxRounds));
+export type RoundResult = v.InferOutput<typeof RoundResultSchema>;
+
+type Outcomes = Pick<LabProgress, 'verdicts' | 'solved'>;
+
+/** Returns the results that `lab` has and `before` lacks. */
+export function listNewResults(
+  { verdicts, solved = [], revision }: Outcomes & Pick<LabProgress, 'revision'>,
+  before: Outcomes | null = null,
+): RoundResult[] {
+  return verdicts.flatMap((verdict, i) =>
+    verdict === null || verdict === before?.verdicts[i]
+      ? []
+      : { round: i + 1, verdict, isSolved: solved.includes(i + 1), revision },
+  );
+}
+
+export function toOutcomes(results: readonly RoundResult[]): Outcomes {
+  const length = Math.max(0, ...results.map(({ round }) => round));
+  const rounds = Array.from({ length }, (_, i) => results.find(({ round }) => round === i + 1));
+  return {
+    verdicts: rounds.map((result) => result?.verdict ?? null),
+    solved: rounds.flatMap((result) => (result?.isSolved ? result.round : [])),
+  };
 }

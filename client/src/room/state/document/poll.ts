@@ -3,7 +3,6 @@ import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../../api/error.js';
 import { maxChoiceLength, maxReplyLength } from '../../../api/limits.js';
-import type { PollInfo } from '../../../api/polls.js';
 import type { CurrentGroup } from '../../../api/types.js';
 import { RunIdSchema } from './run-id.js';
 
@@ -75,21 +74,18 @@ export function checkChoice({ choices }: Poll, choice: number): QuorateError | n
   return new QuorateError('bad-options', `Pass the index of a choice, from 0 to ${choices.length - 1}.`);
 }
 
-/**
- * Returns the index of each member's answer to a group's poll. The answers are in the group's document, so the
- * poll does not depend on the tab that opened it.
- */
+/** Returns the index of each member's answer to a group's poll. Every member has them, not only the poll's opener. */
 export function listGroupPollAnswers(
   poll: Poll,
-  { members, answers }: Pick<CurrentGroup, 'members' | 'answers'>,
+  { answers }: Pick<CurrentGroup, 'answers'>,
 ): { node: NodeId; choice: number }[] {
   return answers
-    .filter(({ question, node }) => question === getPollQuestion(poll) && members.includes(node))
+    .filter(({ question }) => question === getPollQuestion(poll))
     .map(({ node, choice }) => ({ node, choice: poll.choices.indexOf(choice) }))
     .filter(({ choice }) => choice !== -1);
 }
 
-/** Returns the name under which a group stores its answers to a poll. */
-export function getPollQuestion({ topic, about }: Pick<PollInfo, 'topic' | 'about'>): string {
-  return `${topic}/${about[0] ?? ''}`.slice(0, 80);
+/** Returns the name under which members record their answers to a poll. Asking again starts without answers. */
+export function getPollQuestion({ serial, topic, about }: Poll): string {
+  return `${serial}/${topic}/${about[0] ?? ''}`.slice(0, 80);
 }

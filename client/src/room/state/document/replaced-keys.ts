@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
-import type { GroupAnswer, GroupWork } from '../../../api/groups.js';
+import type { GroupWork } from '../../../api/groups.js';
 import { findGroupOf } from '../../../api/seating.js';
 import { findSpare, type Spare } from './spares.js';
 
@@ -47,11 +47,4 @@ export function mayRevokeKey(
 export function listDistrusted(document: Keys | null | undefined): NodeId[] {
   const isReplaced = (node: NodeId): boolean => getCurrentKey(document, node) !== node;
   return document?.removed.filter((node) => !isReplaced(findSpare(document, node)?.holder ?? node)) ?? [];
-}
-
-/** Attributes each answer to its seat's current key, so that a seat has one answer to each question. */
-export function reassignAnswers(document: Keys, answers: readonly GroupAnswer[]): readonly GroupAnswer[] {
-  if (document.replaced.length === 0) return answers;
-  const moved = answers.map((answer) => ({ ...answer, node: getCurrentKey(document, answer.node) }));
-  return [...new Map(moved.map((answer) => [answer.node + answer.question, answer])).values()];
 }

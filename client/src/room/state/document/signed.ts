@@ -13,6 +13,7 @@ import {
   signalingLimits,
 } from '@quorate/runtime/wire';
 import * as v from 'valibot';
+import { QuorateError } from '../../../api/error.js';
 import { findGroupOf } from '../../../api/seating.js';
 import type { SignatureVerifier } from '../../../net/index.js';
 import { deriveNodeId } from '../../../node/index.js';
@@ -47,6 +48,10 @@ export const SignedDocumentSchema = v.object({
   signature: bytesOf(64),
 });
 export type SignedDocument = v.InferOutput<typeof SignedDocumentSchema>;
+
+/** Bytes with one signature: a version of a group's document, or a member's record. */
+export const SignedBodySchema = v.pick(SignedDocumentSchema, ['body', 'key', 'signature']);
+export type SignedBody = v.InferOutput<typeof SignedBodySchema>;
 
 export const { maxCoHosts } = signalingLimits;
 
@@ -180,6 +185,21 @@ export function parsePart<Schema extends v.GenericSchema>(
   throw new InvalidDocumentVersionError(
     `its ${what} is malformed: ${v.getDotPath(issue) ?? ''}: ${issue.message}`,
   );
+}
+
+/** Returns the result of `decode`, or logs its `InvalidDocumentVersionError` and returns null. */
+export function decodeOrWarn<Decoded>(what: string, decode: () => Decoded): Decoded | null {
+  try {
+    return decode();
+  } catch (error) {
+    if (!(error instanceof InvalidDocumentVersionError)) throw error;
+    console.warn(`${what} is invalid: ${error.message}`);
+    return null;
+  }
+}
+
+export function createSigningError(): QuorateError {
+  return new QuorateError('internal', 'The change could not be signed. If this continues, reload this tab.');
 }
 
 function decodePart(bytes: Uint8Array, what: string): unknown {

@@ -202,7 +202,9 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   ): void;
 
   /** Returns a change that restores what must survive of a replaced version, regardless of its signer. */
-  protected abstract findMerge(replaced: Version, version: Version): DocumentChange | null;
+  protected findMerge(_replaced: Version, _version: Version): DocumentChange | null {
+    return null;
+  }
 
   get version(): Version | null {
     return this.#version;

@@ -2,7 +2,6 @@ import type { NodeId } from '@quorate/protocols/core';
 import { inheritChanges } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
 import { isController } from '../changes/permissions.js';
-import { countChangesBySigner } from '../document/document.js';
 import {
   combineDocuments,
   compareGroupVersions,
@@ -13,17 +12,23 @@ import {
   type GroupKey,
   type GroupRank,
   isSameGroup,
+  listLatestResults,
   maxAuthors,
   rankFields,
-  type SignedGroupDocument,
   signGroupDocument,
   verifyGroupSignature,
 } from '../document/group-document.js';
-import { inheritProgress, inheritResults, restoreCheckpoint } from '../document/group-generation.js';
-import { listMissingAnswers } from '../document/group-work.js';
-import { listLostRounds } from '../document/lab.js';
+import { inheritProgress, restoreCheckpoint } from '../document/group-generation.js';
+import { listNewResults } from '../document/lab.js';
+import type { RecordedResult } from '../document/member-record.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
-import { InvalidDocumentVersionError, type RoomDocumentVersion, type Signer } from '../document/signed.js';
+import {
+  decodeOrWarn,
+  InvalidDocumentVersionError,
+  type RoomDocumentVersion,
+  type SignedBody,
+  type Signer,
+} from '../document/signed.js';
 import type { DoneCallback } from '../done-callback.js';
 import {
   type ChangeOptions,
@@ -32,6 +37,7 @@ import {
   type NextVersion,
 } from './document-replica.js';
 import { noGroupDocument, type StoredGroupDocument } from './group-report.js';
+import type { MemberRecords } from './member-records.js';
 
 /** Every change sends the whole document, so a padded one would make correct members exceed their quotas. */
 const maxGroupDocumentBytes = 64 * 1024;
@@ -45,8 +51,7 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   readonly earlierAbsentees: readonly NodeId[];
   protected override readonly maxBytes = maxGroupDocumentBytes;
   readonly #stored: StoredGroupDocument;
-  readonly #self: NodeId;
-  readonly #lab: string | null;
+  readonly #records: MemberRecords;
   readonly #dateMs: () => number;
   /** The tabs on whose behalf this tab has made changes, which it may have to reapply. */
   readonly #requesters = new Set<NodeId>();
@@ -57,23 +62,18 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
     room: RoomDocumentVersion,
     key: GroupKey,
     history: readonly StoredGroupDocument[],
+    records: MemberRecords,
   ) {
-    const activity = room.document.groupWork?.assignment?.activity;
-    const lab = activity?.kind === 'lab' ? activity.id : null;
     const known = history.flatMap((stored) => {
-      const version = stored.document && decodeOrWarn(stored.document);
+      const version = stored.document && decodeOwn(stored.document);
       return version?.document.number === key.number ? { stored, version } : [];
     });
     const own = known.findLast(({ version }) => version.document.assignment === key.assignment);
-    const sameLab = known.findLast(({ stored }) => lab !== null && stored.lab === lab);
     const isCurrent = own?.version.document.generation === key.generation;
     const inherit = (): Partial<GroupDocument> =>
       own
         ? inheritProgress(room.document, own.version, inheritChanges)
-        : {
-            ...(sameLab && key.generation === 0 && inheritResults(room.document, sameLab.version)),
-            ...restoreCheckpoint(room.document, key.number),
-          };
+        : restoreCheckpoint(room.document, key.number);
     super(
       options,
       isCurrent ? own.version : createGroupVersion(room.document, key, inherit()),
@@ -87,8 +87,7 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
           return absent === undefined ? [] : [absent];
         })
         .at(-1) ?? [];
-    this.#self = options.self;
-    this.#lab = lab;
+    this.#records = records;
     this.key = key;
     this.#dateMs = options.dateMs;
     this.room = room;
@@ -102,7 +101,11 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   /** The newest signed version, which may belong to an earlier generation. */
   get lastSigned(): StoredGroupDocument {
     const document = this.version?.signed;
-    return document ? { document, lab: this.#lab, changes: this.storedChanges } : this.#stored;
+    return document ? { document, changes: this.storedChanges } : this.#stored;
+  }
+
+  get latestResults(): readonly RecordedResult[] {
+    return this.version === null ? [] : listLatestResults(this.room.document, this.version.document);
   }
 
   /** Returns whether `lastSigned` takes the place of a stored document. */
@@ -116,28 +119,13 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   }
 
   override combine({ document }: GroupDocumentVersion): RoomDocumentVersion {
-    return { ...this.room, document: combineDocuments(this.room.document, document) };
+    return { ...this.room, document: combineDocuments(this.room.document, document, this.#records.all) };
   }
 
   protected override compare = compareGroupVersions;
   protected override verify = verifyGroupSignature;
 
-  protected override findMerge(
-    { document: replaced }: GroupDocumentVersion,
-    version: GroupDocumentVersion,
-  ): DocumentChange | null {
-    const { group } = this.combine(version).document;
-    if (group === undefined) return null;
-    // An answer that the winning version has seen was discarded on purpose. This tab reapplies its own answers.
-    const isUnseen = (node: NodeId): boolean =>
-      node !== this.#self &&
-      countChangesBySigner(replaced, node) > countChangesBySigner(version.document, node);
-    const answers = listMissingAnswers(replaced.answers, group).filter(({ node }) => isUnseen(node));
-    const lab = replaced.lab && listLostRounds(replaced.lab, group.lab).length > 0 ? replaced.lab : null;
-    return lab === null && answers.length === 0 ? null : { kind: 'restoreResults', lab, answers };
-  }
-
-  protected override decode(_from: NodeId, signed: SignedGroupDocument): GroupDocumentVersion | null {
+  protected override decode(_from: NodeId, signed: SignedBody): GroupDocumentVersion | null {
     if (signed.body.length > this.maxBytes) throw new InvalidDocumentVersionError('it is too large');
     const version = decodeGroupVersion(signed);
     if (!isSameGroup(version.document, this.key) || version.document.host !== this.room.document.host)
@@ -153,32 +141,36 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
 
   protected override sign(
     signer: Signer,
-    { document: before, signer: previous }: GroupDocumentVersion,
+    base: GroupDocumentVersion,
     next: NextVersion,
     done: (version: GroupDocumentVersion | null) => void,
   ): void {
-    const authors = this.#toAuthors([...before.authors, previous, ...this.#requesters]);
-    const header = { ...this.key, ...computeRank(before, next), authors };
-    signGroupDocument(signer, header, next.document, (signed) => done(signed && decodeOrWarn(signed)));
+    const before = base.document;
+    const authors = this.#toAuthors([...before.authors, base.signer, ...this.#requesters]);
+    const results =
+      next.change.kind === 'setLab'
+        ? listNewResults(next.change.lab, this.combine(base).document.group?.lab)
+        : [];
+    const latestResults = results.length > 0 ? results : before.latestResults;
+    const header = { ...this.key, ...computeRank(before, next), authors, latestResults };
+    signGroupDocument(signer, header, next.document, (signed) => done(signed && decodeOwn(signed)));
   }
 }
 
+/** Returns the `rankFields` of the version that follows `before`. */
 function computeRank(before: GroupDocument, { document, change, isWitnessed }: NextVersion): GroupRank {
   const { lab = null, lesson = null } = document.group ?? {};
-  const isStep =
-    lab !== before.lab ||
-    (lesson?.revision ?? 0) > (before.lesson?.revision ?? 0) ||
-    document.runs.at(-1)?.id !== before.runs.at(-1)?.id;
   const [from, to] = [getPosition(before), getPosition({ lab, lesson })];
-  const isEarned = to > from && before.lab?.solved?.includes(from) === true;
+  // Leaving a solved round needs no witness to count. A stale tab's lone skip or replay must not count.
+  const isEarned = to > from && lab?.solved?.includes(from) === true;
   // Nobody has chosen a run that an arrival has started, and a newcomer cannot know whether its author is outdated.
-  const isChosen = change.kind !== 'start' || !change.run.turnover?.joined.length;
+  const isChosenRun = change.kind === 'start' && !change.run.turnover?.joined.length;
+  const isStep = isChosenRun || change.kind === 'setLab' || change.kind === 'setGroupLesson';
   return {
     progress: before.progress + Number(to !== from && (isWitnessed || isEarned)),
-    witnessedSteps: before.witnessedSteps + Number(isWitnessed && isStep && isChosen),
+    steps: before.steps + Number(isWitnessed && isStep),
     witnessed: before.witnessed + Number(isWitnessed && change.kind !== 'reaffirm'),
     reaffirmed: before.reaffirmed + Number(isWitnessed && change.kind === 'reaffirm'),
-    steps: before.steps + Number(isStep),
   };
 }
 
@@ -187,12 +179,6 @@ function getPosition({ lab, lesson }: Pick<GroupDocument, 'lab' | 'lesson'>): nu
   return lab === null ? (lesson?.furthestStep ?? 1) : lab.round + Number(lab.phase === 'finished');
 }
 
-function decodeOrWarn(signed: SignedGroupDocument): GroupDocumentVersion | null {
-  try {
-    return decodeGroupVersion(signed);
-  } catch (error) {
-    if (!(error instanceof InvalidDocumentVersionError)) throw error;
-    console.warn(`This tab's group document is invalid: ${error.message}`);
-    return null;
-  }
+function decodeOwn(signed: SignedBody): GroupDocumentVersion | null {
+  return decodeOrWarn('This tab’s group document', () => decodeGroupVersion(signed));
 }

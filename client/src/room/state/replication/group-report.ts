@@ -6,10 +6,12 @@ import { maxPictureLength } from '../../../api/limits.js';
 import { maxGroupMembers, maxGroups } from '../../../api/seating.js';
 import type { GroupReport } from '../../../api/types.js';
 import { RunEntrySchema } from '../document/document.js';
-import { GroupKeySchema, SignedGroupDocumentSchema } from '../document/group-document.js';
+import { GroupKeySchema } from '../document/group-document.js';
 import { AnswerTalliesSchema } from '../document/group-work.js';
 import { LabProgressSchema } from '../document/lab.js';
 import { GroupLessonSchema, NodesSchema } from '../document/lesson.js';
+import { maxGroupRecords } from '../document/member-record.js';
+import { SignedBodySchema } from '../document/signed.js';
 import { StoredChangesSchema } from './own-changes.js';
 
 export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object({
@@ -50,18 +52,17 @@ export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object
 export const maxEarlierGroupDocuments = 6;
 
 const StoredGroupDocumentSchema = v.object({
-  document: v.nullable(SignedGroupDocumentSchema),
-  /** The id of the assigned lab, or null for another activity. */
-  lab: v.nullable(v.string()),
+  document: v.nullable(SignedBodySchema),
   changes: StoredChangesSchema,
 });
 export type StoredGroupDocument = v.InferOutput<typeof StoredGroupDocumentSchema>;
 
-/** What a tab stores about groups: its own group's documents and, for a teacher, each group's latest report. */
+/** What a tab stores about groups: its own group's documents and records and, for a teacher, each group's latest report. */
 export const StoredGroupsSchema = v.object({
   ...StoredGroupDocumentSchema.entries,
   /** The documents of earlier assignments, oldest first. */
   earlier: v.pipe(v.array(StoredGroupDocumentSchema), v.maxLength(maxEarlierGroupDocuments)),
+  records: v.optional(v.pipe(v.array(SignedBodySchema), v.maxLength(maxGroupRecords + 1)), []),
   reports: v.pipe(
     v.array(
       v.object({
@@ -77,5 +78,5 @@ export const StoredGroupsSchema = v.object({
 });
 export type StoredGroups = v.InferOutput<typeof StoredGroupsSchema>;
 
-export const noGroupDocument: StoredGroupDocument = { document: null, lab: null, changes: [] };
-export const emptyStoredGroups: StoredGroups = { ...noGroupDocument, earlier: [], reports: [] };
+export const noGroupDocument: StoredGroupDocument = { document: null, changes: [] };
+export const emptyStoredGroups: StoredGroups = { ...noGroupDocument, earlier: [], records: [], reports: [] };

@@ -1,5 +1,5 @@
-import type { GroupKey, SignedGroupDocument } from '../document/group-document.js';
-import type { SignedDocument } from '../document/signed.js';
+import type { GroupKey } from '../document/group-document.js';
+import type { SignedBody, SignedDocument } from '../document/signed.js';
 
 /** How long a control waits for a witness, in real ms. No witness accepts it later. */
 export const proposalTimeoutMs = 6_000;
@@ -11,7 +11,7 @@ export type Proposal = {
   /** The digest of the version that it follows. */
   readonly base: string;
   /** Null if the author only checks that `base` is current. */
-  readonly signed: SignedDocument | SignedGroupDocument | null;
+  readonly signed: SignedDocument | SignedBody | null;
   /** On the clock of `Witnesses.now`. */
   readonly deadlineMs: number;
   /** Returns whether the author has adopted another version than `base`. */

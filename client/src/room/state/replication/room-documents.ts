@@ -7,6 +7,7 @@ import { isRemovedFromRoom } from '../changes/permissions.js';
 import { findActiveRunForNode, type RunEntry } from '../document/document.js';
 import { isSameGroup } from '../document/group-document.js';
 import { getGeneration } from '../document/group-generation.js';
+import { listRecordAuthors } from '../document/member-record.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import { listSpares } from '../document/spares.js';
 import type { DoneCallback } from '../done-callback.js';
@@ -19,6 +20,7 @@ import {
   type StoredGroupDocument,
   type StoredGroups,
 } from './group-report.js';
+import { MemberRecords } from './member-records.js';
 import { RoomDocumentReplica, type RoomDocumentReplicaOptions } from './room-replica.js';
 
 /** Time that gossip needs to span the room again after group work, in real ms. */
@@ -30,6 +32,7 @@ const reunionMs = 15_000;
  */
 export class RoomDocuments {
   readonly room: RoomDocumentReplica;
+  readonly records: MemberRecords;
   readonly #updated = new Listeners<[version: RoomDocumentVersion]>();
   readonly #roomAdopted = new Listeners<[version: RoomDocumentVersion, mustBroadcast: boolean]>();
   readonly #groupSigned = new Listeners<[]>();
@@ -53,9 +56,17 @@ export class RoomDocuments {
   #history: readonly StoredGroupDocument[];
   #isMember = false;
 
-  constructor(options: RoomDocumentReplicaOptions, { document, lab, changes, earlier } = emptyStoredGroups) {
-    this.#history = document === null ? earlier : [...earlier, { document, lab, changes }];
+  constructor(
+    options: RoomDocumentReplicaOptions,
+    { document, changes, earlier, records } = emptyStoredGroups,
+  ) {
+    this.#history = document === null ? earlier : [...earlier, { document, changes }];
     this.#options = options;
+    this.records = new MemberRecords(options, records);
+    this.records.onChange(() => {
+      this.#combine();
+      this.#emit();
+    });
     this.room = new RoomDocumentReplica(options);
     this.room.onVersion((version, mustBroadcast) => {
       if (this.workingGroups !== null) this.#floodsUntilMs = options.dateMs() + reunionMs;
@@ -74,7 +85,9 @@ export class RoomDocuments {
   /** The group documents to store. Those of earlier assignments are kept, because an assignment can return. */
   get storedGroups(): Omit<StoredGroups, 'reports'> {
     const all = this.#listOwnDocuments();
-    return { ...(all.at(-1) ?? noGroupDocument), earlier: all.slice(0, -1) };
+    // A visitor keeps nobody's answers.
+    const records = this.group === null || this.#isMember ? this.records.stored : [];
+    return { ...(all.at(-1) ?? noGroupDocument), earlier: all.slice(0, -1), records };
   }
 
   #listOwnDocuments(): readonly StoredGroupDocument[] {
@@ -82,16 +95,7 @@ export class RoomDocuments {
     const latest = this.#isMember ? group?.lastSigned : undefined;
     if (!latest?.document) return this.#history;
     const earlier = this.#history.filter((stored) => !group?.supersedes(stored));
-    // A lab has results, so other activities are evicted first.
-    if (earlier.length > maxEarlierGroupDocuments)
-      earlier.splice(
-        Math.max(
-          0,
-          earlier.slice(0, -2).findIndex(({ lab }) => lab === null),
-        ),
-        1,
-      );
-    return [...earlier, latest];
+    return [...earlier.slice(-maxEarlierGroupDocuments), latest];
   }
 
   /** True if every tab passes each room version on to its own links, because gossip does not cross between groups. */
@@ -167,13 +171,17 @@ export class RoomDocuments {
       this.#history = this.#listOwnDocuments();
       // A visitor also carries the group's progress into its next generation.
       const visited = replaced === null || this.#isMember ? [] : [replaced.lastSigned];
+      if (visited.length > 0) this.records.setAuthors([]);
+      const history = [...this.#history, ...visited];
       this.group =
-        key &&
-        this.#follow(new GroupDocumentReplica(this.#options, room, key, [...this.#history, ...visited]));
+        key && this.#follow(new GroupDocumentReplica(this.#options, room, key, history, this.records));
       replaced?.close(key?.assignment === replaced.key.assignment ? null : room.signer);
     }
     this.#isMember = this.groupOf(this.#options.self) !== null;
-    if (this.group !== null) this.group.room = room;
+    if (this.group !== null) {
+      this.group.room = room;
+      this.records.setAuthors(listRecordAuthors(room.document, this.group.key.number));
+    }
     this.#combine();
   }
 

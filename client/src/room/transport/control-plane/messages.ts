@@ -7,14 +7,15 @@ import { quorateErrorCodes } from '../../../api/error.js';
 import { maxTabs, TabRecordSchema } from '../../members/tabs/roster.js';
 import { SignedBroadcastSchema } from '../../members/tabs/signed-broadcast.js';
 import { BreakpointIdSchema } from '../../state/document/document.js';
-import {
-  type GroupKey,
-  GroupKeySchema,
-  type SignedGroupDocument,
-  SignedGroupDocumentSchema,
-} from '../../state/document/group-document.js';
+import { type GroupKey, GroupKeySchema } from '../../state/document/group-document.js';
+import { maxGroupRecords } from '../../state/document/member-record.js';
 import { RunIdSchema } from '../../state/document/run-id.js';
-import { type SignedDocument, SignedDocumentSchema } from '../../state/document/signed.js';
+import {
+  type SignedBody,
+  SignedBodySchema,
+  type SignedDocument,
+  SignedDocumentSchema,
+} from '../../state/document/signed.js';
 import { GroupReportSchema } from '../../state/replication/group-report.js';
 import { RemoteCommandSchema } from './remote-command.js';
 
@@ -47,10 +48,10 @@ const nowMs = v.pipe(v.number(), v.minValue(0), v.maxValue(Number.MAX_SAFE_INTEG
 
 type ProposedVersion =
   | { readonly key: null; readonly signed: SignedDocument | null }
-  | { readonly key: GroupKey; readonly signed: SignedGroupDocument | null };
+  | { readonly key: GroupKey; readonly signed: SignedBody | null };
 const ProposedVersionSchema: v.GenericSchema<unknown, ProposedVersion> = v.union([
   v.object({ key: v.null(), signed: v.nullable(SignedDocumentSchema) }),
-  v.object({ key: GroupKeySchema, signed: v.nullable(SignedGroupDocumentSchema) }),
+  v.object({ key: GroupKeySchema, signed: v.nullable(SignedBodySchema) }),
 ]);
 
 /**
@@ -64,7 +65,7 @@ const ProposedVersionSchema: v.GenericSchema<unknown, ProposedVersion> = v.union
  * - `breakpointHit` reports that a breakpoint has paused or crashed the sender's node.
  * - `summary` reports a node's state, and `evidence` the equivocation that it has found. `proofs` passes evidence on.
  * - `broadcast` carries a broadcast to linked tabs, and `overlay` gossips it to all others.
- * - `group` exchanges a group's document, and `groupReport` carries its state to the teacher.
+ * - `group` exchanges a group's document and its members' records, and `groupReport` carries its state to the teacher.
  * - `requestRoundTrip` asks for the measured round-trip time of one of the receiver's links, and `roundTrip` is the reply.
  * - `tunnel` carries a packet between two tabs that have no link.
  */
@@ -110,11 +111,12 @@ const ControlMessageSchema = v.variant('type', [
     key: GroupKeySchema,
     /**
      * `open` is a tab's first message about the group, and always gets a `version` in reply. A periodic `digest`
-     * gets one only if the digests differ.
+     * gets one only if the digests differ. A `record` is the sender's own, which has just changed.
      */
-    purpose: v.picklist(['open', 'digest', 'version']),
+    purpose: v.picklist(['open', 'digest', 'version', 'record']),
     digest: CounterSchema,
-    document: v.nullable(SignedGroupDocumentSchema),
+    document: v.nullable(SignedBodySchema),
+    records: v.exactOptional(v.pipe(v.array(SignedBodySchema), v.maxLength(maxGroupRecords))),
     /** False if the sender has failed to link to a teacher, so that the next member must report. */
     canReport: v.boolean(),
   }),

@@ -47,9 +47,9 @@ test('an outsider with a spare’s key is listed, answers for nobody, and leaves
   sim.advance(3_000);
   const { ticket } = outsider.room.admission;
   expect(teacher.members.list()).toContainEqual(expect.objectContaining({ id: eve.id, spares: 1 }));
-  expect(
-    checkDocumentChangePermission(ada.room.roomVersion, outsider.id, { kind: 'answer', node: ada.id }),
-  ).toBe('no-group');
+  await expect(sim.waitFor(outsider.quorate.groups.answer('lunch', 'tea'))).rejects.toMatchObject({
+    code: 'no-group',
+  });
   await sim.waitFor(teacher.groups.merge());
   expect(room.admission.isRevoked(ticket)).toBe(true);
   await sim.waitFor(

@@ -1,0 +1,64 @@
+import { QuorateError } from '../../api/error.js';
+import type { GroupAnswer } from '../../api/types.js';
+import { listClosedQuestions } from '../state/document/group-document.js';
+import { addAnswer, addResult, type MemberFacts } from '../state/document/member-record.js';
+import { createFailureLogger, type DoneCallback } from '../state/done-callback.js';
+import type { Saver } from '../state/saver.js';
+import type { RoomServices } from '../transport/control-plane/control-plane.js';
+
+type Dependencies = Pick<RoomServices, 'self' | 'document' | 'quotas'> & { readonly saver: Saver<object> };
+
+/** Writes this member's record: its answers, and the results that it sees in its group's document. */
+export class GroupFacts {
+  readonly #context: Dependencies;
+  /** This member's answers that counted in the previous version. */
+  #counted: readonly GroupAnswer[] = [];
+
+  constructor(context: Dependencies) {
+    this.#context = context;
+  }
+
+  /** Records an answer in place of an earlier one to the same question. Calls `done` once it is on disk. */
+  answer(question: string, choice: string, done: DoneCallback): void {
+    const { self, document, quotas, saver } = this.#context;
+    const combined = document.version?.document;
+    if (document.group === null || !combined?.group?.members.includes(self))
+      return done(new QuorateError('no-group', 'Only the members of a group answer.'));
+    const isClosed = (): boolean =>
+      listClosedQuestions(document.version?.document ?? combined).includes(question);
+    if (isClosed()) return done(createClosedError());
+    if (!quotas.admit('groupChanges', self))
+      return done(new QuorateError('busy', 'Too many requests from this tab. Try again in a few seconds.'));
+    const { assignment, number } = document.group.key;
+    document.records.update(
+      (facts) => addAnswer(facts, { assignment, number, question, choice }),
+      (error) => {
+        if (error !== null || isClosed()) done(error ?? createClosedError());
+        else saver.save({}, () => done(null));
+      },
+    );
+  }
+
+  /** Applies a new version of either document, or of a record. */
+  follow(): void {
+    const { self, document } = this.#context;
+    const [replica, combined] = [document.group, document.version?.document];
+    const before = this.#counted;
+    this.#counted = combined?.group?.answers.filter(({ node }) => node === self) ?? [];
+    if (!replica?.version || !combined?.group?.members.includes(self)) return;
+    for (const { question, choice } of before) {
+      const isCounted = this.#counted.some((each) => each.question === question && each.choice === choice);
+      if (!isCounted && listClosedQuestions(combined).includes(question))
+        document.room.note('conflict', replica.version.signer, 'answer: The question had been closed.');
+    }
+    const results = replica.latestResults;
+    document.records.update(
+      (facts) => results.reduce<MemberFacts>(addResult, facts),
+      createFailureLogger('A result could not be recorded'),
+    );
+  }
+}
+
+function createClosedError(): QuorateError {
+  return new QuorateError('no-poll', 'The poll no longer accepts answers.');
+}
