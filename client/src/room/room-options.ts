@@ -13,7 +13,7 @@ import type { StoredMembers } from './members/admission/admitted-members.js';
 import type { StoredTab } from './members/tabs/roster.js';
 import type { RoomDocumentVersion, Signer } from './state/document/signed.js';
 import type { DoneCallback } from './state/done-callback.js';
-import type { ChangeLoader } from './state/replication/document-replica.js';
+import type { ChangeLoader } from './state/replication/change-author.js';
 import type { PersistedRoomState } from './stored-state.js';
 import type { OverlayLoader } from './transport/control-plane/lazy-overlay.js';
 

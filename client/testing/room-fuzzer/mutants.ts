@@ -134,7 +134,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: "A tab that signs a change for another tab checks that tab's permission.",
     edits: [
       {
-        file: 'room/state/replication/document-replica',
+        file: 'room/state/replication/change-author',
         find: 'checkDocumentChangePermission(whole, by, change) ?? checkDocumentChangePermission(whole, self, change)',
         replace: 'checkDocumentChangePermission(whole, self, change)',
       },
@@ -147,7 +147,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A room document takes effect only after its signatures are verified.',
     edits: [
       {
-        file: 'room/state/replication/document-replica',
+        file: 'room/state/replication/version-inbox',
         find: 'if (!isValid) return',
         replace: 'if (false) return',
       },
@@ -160,9 +160,9 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A room document that is older than the current one is ignored.',
     edits: [
       {
-        file: 'room/state/replication/document-replica',
-        find: 'if (this.#version === null || this.compare(version, this.#version) > 0)',
-        replace: 'if (this.#version !== version)',
+        file: 'room/state/replication/version-inbox',
+        find: 'if (latest === null || compare(version, latest) > 0)',
+        replace: 'if (latest !== version)',
       },
     ],
     maxSeeds: 2000,
@@ -174,7 +174,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/state/replication/document-replica',
-        find: 'if (!isRestored(own)) this.#reapply(own, version);',
+        find: 'this.#recover(lost, version);',
         replace: ';',
       },
     ],

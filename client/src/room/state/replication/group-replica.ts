@@ -30,12 +30,8 @@ import {
   type Signer,
 } from '../document/signed.js';
 import type { DoneCallback } from '../done-callback.js';
-import {
-  type ChangeOptions,
-  DocumentReplica,
-  type DocumentReplicaOptions,
-  type NextVersion,
-} from './document-replica.js';
+import type { NextVersion } from './change-author.js';
+import { type ChangeOptions, DocumentReplica, type DocumentReplicaOptions } from './document-replica.js';
 import { noGroupDocument, type StoredGroupDocument } from './group-report.js';
 import type { MemberRecords } from './member-records.js';
 

@@ -64,19 +64,20 @@ export class OwnChanges {
     return this.#lastNumber;
   }
 
-  /** Returns whether a change is newer than any that this page has made or found on disk. */
-  isUnknown(number: number): boolean {
-    return number > this.#lastNumber;
-  }
-
   add(change: OwnChange): void {
     this.#changes = [...this.#changes, change].slice(-maxOwnChanges);
   }
 
-  /** Removes and returns the changes that are missing from a version that has the counter `count`. */
-  takeLost(count: number): readonly OwnChange[] {
-    const lost = this.#changes.filter(({ number }) => number > count);
-    this.#changes = this.#changes.filter(({ number }) => number <= count);
-    return lost;
+  /**
+   * Removes and returns the changes that are lost when this tab's counter in the document goes from `before` to `after`.
+   * If the loss extends beyond the remembered changes, one entry without a `change` stands for the others.
+   */
+  takeLost(before: number, after: number): readonly Omit<OwnChange, 'number'>[] {
+    const lost = this.#changes.filter(({ number }) => number > after);
+    this.#changes = this.#changes.filter(({ number }) => number <= after);
+    const isNeverStored = before > this.#lastNumber;
+    const mayHaveOverflowed = lost.length === maxOwnChanges;
+    if (before <= after || !(isNeverStored || mayHaveOverflowed)) return lost;
+    return [{ change: null, by: '', precondition: '', isAutomatic: false, atMs: 0 }, ...lost];
   }
 }

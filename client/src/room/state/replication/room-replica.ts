@@ -10,7 +10,8 @@ import {
   type Signer,
   verifyDocumentSignatures,
 } from '../document/signed.js';
-import { DocumentReplica, type DocumentReplicaOptions, type NextVersion } from './document-replica.js';
+import type { NextVersion } from './change-author.js';
+import { DocumentReplica, type DocumentReplicaOptions } from './document-replica.js';
 import type { StoredChanges } from './own-changes.js';
 
 /**

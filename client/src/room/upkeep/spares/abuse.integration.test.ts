@@ -3,7 +3,6 @@ import { claimSeat, returnWithoutStorage, startGroups } from '../../../../testin
 import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../../testing/simulated-room/virtual-tab.js';
 import { promisify } from '../../api/async-commands.js';
-import { checkDocumentChangePermission } from '../../state/changes/change-rules.js';
 import { checkControlPermission } from '../../state/changes/permissions.js';
 import { signNextDocumentVersion } from '../../state/document/sign-document.js';
 import { registerSpare } from './registration.js';
@@ -39,7 +38,7 @@ test('a holder cannot become a spare, which would hide its own spares from remov
 });
 
 test('an outsider with a spare’s key is listed, answers for nobody, and leaves a locked room with the groups', async () => {
-  const { sim, ada, eve, outsider, teacher, register } = await startClass();
+  const { sim, eve, outsider, teacher, register } = await startClass();
   const { room } = sim.host;
   await sim.waitFor(teacher.members.lock());
   await register(eve, outsider);

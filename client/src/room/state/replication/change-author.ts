@@ -1,0 +1,241 @@
+import type { NodeId } from '@quorate/protocols/core';
+import { QuorateError } from '../../../api/error.js';
+import { FairTaskQueue } from '../../../net/index.js';
+import type { AppliedChange, Authoring } from '../changes/apply-change.js';
+import {
+  checkDocumentChangePermission,
+  getPrecondition,
+  isControl,
+  needsWitness,
+} from '../changes/change-rules.js';
+import type { DocumentChange } from '../changes/changes.js';
+import { createPermissionDeniedError, isController } from '../changes/permissions.js';
+import { countChangesBySigner } from '../document/document.js';
+import type { GroupKey } from '../document/group-document.js';
+import type { RoomDocumentVersion } from '../document/signed.js';
+import { catchQuorateError, type DoneCallback } from '../done-callback.js';
+import type { OwnChange, OwnChanges } from './own-changes.js';
+import { type ProposalOutcome, proposalTimeoutMs, type Witnesses } from './proposal.js';
+import type { AnyVersion, Signed, VersionHolder } from './version.js';
+
+/** Maximum number of queued changes per requesting tab. */
+const maxQueuedChanges = 64;
+/** Maximum number of attempts at one change. An attempt fails if another version arrives meanwhile. */
+const maxAttempts = 16;
+
+export type ChangeLoader = (done: (authoring: Authoring | QuorateError) => void) => void;
+
+/** An unsigned document, with the code that signs it. */
+export type NextVersion = AppliedChange &
+  Authoring & { readonly change: DocumentChange; readonly isWitnessed: boolean };
+
+/** A change that someone has requested. */
+export type Intent = Omit<OwnChange, 'number' | 'change'> & {
+  readonly change: DocumentChange;
+  /** True if the change has been made before, in a version that has lost a conflict. */
+  readonly isRepeat: boolean;
+};
+
+type Dependencies<Version extends AnyVersion> = VersionHolder<Version> & {
+  readonly self: NodeId;
+  readonly own: OwnChanges;
+  readonly witnesses: Witnesses;
+  readonly loadChanges: ChangeLoader;
+  key(): GroupKey | null;
+  dateMs(): number;
+  combine(version: Version): RoomDocumentVersion;
+  /** Signs a version that outranks `base` and that other tabs will accept, or fails. */
+  sign(base: Version, next: NextVersion, by: NodeId, done: (version: Version | QuorateError) => void): void;
+};
+
+/** A signed version with one change. */
+type Attempt<Version> = { readonly version: Version; readonly base: Version; readonly own: OwnChange };
+
+type Request<Version> = Omit<Intent, 'precondition'> & {
+  precondition: string;
+  /** The error with which the change must fail instead of being signed. */
+  refusal: QuorateError | null;
+  /** When the wait for a witness ends. Null until it has begun. */
+  deadlineMs: number | null;
+  attemptsLeft: number;
+  /** The attempts that have been proposed. A witness may have adopted any of them. */
+  readonly proposed: Attempt<Version>[];
+};
+
+/**
+ * Makes this tab's changes to one document, one at a time. It applies a change to the current version, signs the
+ * result, has a witness adopt it if the change needs one, and only then adopts it. If another version arrives
+ * meanwhile, it starts again from that one, unless the change has lapsed.
+ */
+export class ChangeAuthor<Version extends AnyVersion> {
+  /** True if a user's control was made without a witness, and no other person's tab is known to have it. */
+  hasUnsharedControl = false;
+  readonly #context: Dependencies<Version>;
+  readonly #queue = new FairTaskQueue(maxQueuedChanges);
+  readonly #requests = new Set<Request<Version>>();
+  #isClosed = false;
+
+  constructor(context: Dependencies<Version>) {
+    this.#context = context;
+  }
+
+  make(intent: Intent, done: DoneCallback): void {
+    const request = { ...intent, refusal: null, deadlineMs: null, attemptsLeft: maxAttempts, proposed: [] };
+    const start = (ended: () => void): void => {
+      const finish: DoneCallback = (error) => {
+        this.#requests.delete(request);
+        try {
+          done(error);
+        } finally {
+          ended();
+        }
+      };
+      this.#context.loadChanges((code) =>
+        code instanceof QuorateError ? finish(code) : this.#attempt(code, request, finish),
+      );
+    };
+    this.#requests.add(request);
+    if (this.#queue.add(start, request.by)) return;
+    this.#requests.delete(request);
+    done(new QuorateError('busy', 'Too many room changes are queued. Try again.'));
+  }
+
+  /** Calls `done` once this tab has a witness's version. That may be a newer one than it had. */
+  confirm(done: DoneCallback): void {
+    const { current, witnesses } = this.#context;
+    const base = current();
+    if (base === null || witnesses.isSoleSigner()) return done(null);
+    this.#askWitnesses(base, null, witnesses.now() + proposalTimeoutMs, (outcome) =>
+      done(outcome === 'unanswered' ? createUnconfirmedError() : this.#isClosed ? createLapsedError() : null),
+    );
+  }
+
+  /** Makes the changes that still need a witness lapse, because this tab now follows another document. */
+  close(): void {
+    this.#isClosed = true;
+    this.#refuseUnwitnessed(createLapsedError());
+  }
+
+  /** `isAlone` is true if the previous attempt has shown that nobody is there to witness the change. */
+  #attempt(code: Authoring, request: Request<Version>, done: DoneCallback, { isAlone = false } = {}): void {
+    const { self, own, witnesses, current, combine, sign } = this.#context;
+    const { change, by, isAutomatic, atMs } = request;
+    const base = current();
+    if (base === null) return done(createPermissionDeniedError());
+    // A witness's version can arrive before its reply, and the change must not be made twice.
+    const count = countChangesBySigner(base.document, self);
+    const included = request.proposed.find(
+      (attempt) => attempt.own.number === count && count > countChangesBySigner(attempt.base.document, self),
+    );
+    if (included !== undefined) return this.#commit(included, done);
+    const whole = combine(base);
+    const applied = this.#apply(code, whole, request);
+    if (applied instanceof QuorateError) return done(applied);
+    const isWitnessed = needsWitness(change, isAutomatic) && !isAlone && !witnesses.isSoleSigner();
+    const number = own.takeNumber(count);
+    const changes = applied.document.changes.map((each) =>
+      each.by === self ? { ...each, count: number } : each,
+    );
+    const next = { ...applied, ...code, document: { ...applied.document, changes }, change, isWitnessed };
+    sign(base, next, by, (version) => {
+      if (current() !== base) return this.#attempt(code, request, done);
+      if (version instanceof QuorateError) return done(version);
+      const precondition = getPrecondition(whole.document, change);
+      const attempt = { version, base, own: { number, change, by, precondition, isAutomatic, atMs } };
+      if (isWitnessed) return this.#propose(code, request, attempt, done);
+      if (isControl(change) && !isAutomatic) this.hasUnsharedControl = true;
+      this.#commit(attempt, done);
+    });
+  }
+
+  #apply(
+    code: Authoring,
+    whole: RoomDocumentVersion,
+    request: Request<Version>,
+  ): AppliedChange | QuorateError {
+    const { self, dateMs } = this.#context;
+    const { change, by } = request;
+    if (request.refusal !== null) return request.refusal;
+    const denial =
+      checkDocumentChangePermission(whole, by, change) ?? checkDocumentChangePermission(whole, self, change);
+    if (denial !== null) return createPermissionDeniedError(denial);
+    // A student may have the permission to request a change, but never to sign one.
+    if (!isController(whole, self))
+      return new QuorateError('busy', 'This tab can no longer sign changes. Try again.');
+    if (request.attemptsLeft === 0)
+      return new QuorateError('busy', 'The change kept conflicting with other changes. Try again.');
+    request.attemptsLeft -= 1;
+    const applied = catchQuorateError(() => code.apply(whole, change, self, dateMs(), by));
+    // A durable change applies to any version the first time. The reducer's error, if any, is the more precise one.
+    const canLapse = (isControl(change) || request.isRepeat) && !(applied instanceof QuorateError);
+    return canLapse && request.precondition !== getPrecondition(whole.document, change)
+      ? createLapsedError()
+      : applied;
+  }
+
+  /** Adopts a version only after a witness has. Without one, this tab neither stores nor sends it again. */
+  #propose(code: Authoring, request: Request<Version>, attempt: Attempt<Version>, done: DoneCallback): void {
+    const { witnesses, current, compare } = this.#context;
+    const { version, base } = attempt;
+    request.proposed.push(attempt);
+    // The page may have been suspended since the control was requested.
+    const latestStartMs = isControl(request.change) ? request.atMs + proposalTimeoutMs : Infinity;
+    request.deadlineMs ??= Math.min(witnesses.now(), latestStartMs) + proposalTimeoutMs;
+    this.#askWitnesses(base, version.signed, request.deadlineMs, (outcome) => {
+      if (outcome === 'accepted' && compare(version, current() ?? base) >= 0) {
+        this.hasUnsharedControl = false;
+        return this.#commit(attempt, done);
+      }
+      // The queued changes would otherwise take effect whenever the network returns.
+      if (outcome === 'unanswered') this.#refuseUnwitnessed(createUnconfirmedError());
+      this.#attempt(code, request, done, { isAlone: outcome === 'alone' });
+    });
+  }
+
+  #askWitnesses(
+    base: Version,
+    signed: Signed<Version> | null,
+    deadlineMs: number,
+    done: (outcome: ProposalOutcome) => void,
+  ): void {
+    const { witnesses, key, current } = this.#context;
+    const isOutdated = (): boolean => current() !== base || this.#isClosed;
+    witnesses.propose({ key: key(), base: base.digest, signed, deadlineMs, isOutdated }, done);
+  }
+
+  #refuseUnwitnessed(error: QuorateError): void {
+    for (const request of this.#requests)
+      if (needsWitness(request.change, request.isAutomatic)) request.refusal ??= error;
+  }
+
+  #commit({ version, base, own }: Attempt<Version>, done: DoneCallback): void {
+    const { current, compare, combine, adopt } = this.#context;
+    this.#context.own.add(own);
+    // A requester's changes do not make its own queued ones lapse.
+    const [before, after] = [combine(base).document, combine(version).document];
+    for (const queued of this.#requests)
+      if (
+        queued.by === own.by &&
+        !queued.isRepeat &&
+        queued.precondition === getPrecondition(before, queued.change)
+      )
+        queued.precondition = getPrecondition(after, queued.change);
+    // A subscriber that throws must not block later changes, such as a removal.
+    try {
+      if (compare(version, current() ?? base) >= 0) adopt(version, true);
+    } finally {
+      done(null);
+    }
+  }
+}
+
+function createLapsedError(): QuorateError {
+  return new QuorateError('conflict', 'Someone else changed this first, so your change was not applied.');
+}
+
+function createUnconfirmedError(): QuorateError {
+  return new QuorateError(
+    'unreachable',
+    'No other tab confirmed the change. Check your connection and try again.',
+  );
+}
