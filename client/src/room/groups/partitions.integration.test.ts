@@ -84,14 +84,16 @@ describe('a member who returns alone with outdated progress', () => {
 
   test('does not undo the group’s progress by signing more versions', async () => {
     const { sim, ada, jun } = await returnAlone();
-    for (const choice of ['rice', 'soup', 'tea'])
+    for (const choice of ['rice', 'soup', 'tea']) {
       await sim.waitFor(ada.quorate.groups.answer('lunch', choice));
+      await sim.waitFor(ada.quorate.groups.callTeacher(choice === 'soup'));
+    }
     jun.open();
     sim.advance(10_000);
     for (const { quorate } of [ada, jun])
       expect(quorate.room().group).toMatchObject({
         lab: fourthRound,
-        answers: [{ choice: 'pizza' }, { choice: 'tea' }],
+        answers: [{ node: ada.id, choice: 'tea' }, { choice: 'pizza' }],
       });
   });
 });

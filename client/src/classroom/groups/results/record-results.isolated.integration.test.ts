@@ -36,7 +36,12 @@ const definition = rounds[round - 1] ?? expect.fail('every verdict is a success'
 function toResult(isSolved: boolean): Partial<LabProgress> {
   const [verdict = ''] =
     Object.entries(definition.verdicts).find(([, kind]) => (kind === 'solved') === isSolved) ?? [];
-  return { phase: 'result', verdict, verdicts: [...Array(round - 1).fill(null), verdict] };
+  return {
+    phase: 'result',
+    verdict,
+    verdicts: [...Array(round - 1).fill(null), verdict],
+    solved: isSolved ? [round] : [],
+  };
 }
 
 /** Records as the teacher's page does. */

@@ -1,0 +1,152 @@
+import { concatBytes } from '@noble/hashes/utils.js';
+import { maxCounter } from '@quorate/protocols/core';
+import { encodeValue } from '@quorate/protocols/encoding';
+import { expect, test } from 'vitest';
+import { raftActivity, startGroups } from '../../../testing/simulated-room/groups.js';
+import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
+import { initialProgress } from '../../api/labs.js';
+import type { GroupActivity } from '../../api/types.js';
+import type { MemberFacts } from '../state/document/member-record.js';
+import type { SignedBody } from '../state/document/signed.js';
+import { encodeControlMessage } from '../transport/control-plane/messages.js';
+
+const lab = { kind: 'lab', id: 'crash-raft' } as const;
+const lunch = { topic: 'own', about: ['Lunch?'], choices: ['Pizza', 'Tea'] };
+
+/** Ada, Jun and Eve are group 1, and Kim is group 2. */
+async function startClass(activity: GroupActivity) {
+  const sim = createSimulatedRoom(5, 1, { isFast: true });
+  await startGroups(sim, [sim.tabs.slice(1, 4), sim.tabs.slice(4)], activity);
+  const act = async (action: Promise<unknown>): Promise<void> => {
+    await sim.waitFor(action);
+    await sim.advanceWithPromises(500);
+  };
+  return {
+    sim,
+    act,
+    teacher: sim.host.quorate,
+    ada: sim.tab(1),
+    jun: sim.tab(2),
+    eve: sim.tab(3),
+    kim: sim.tab(4),
+  };
+}
+
+const getGroup = ({ quorate }: VirtualTab) => quorate.room().group ?? expect.fail('the tab has no group');
+const getPlace = ({ room }: VirtualTab) => ({
+  assignment: room.document?.groupWork?.assignment?.serial ?? 0,
+  number: 1,
+});
+
+function signRecord(author: VirtualTab, facts: Partial<MemberFacts>, sequence = maxCounter): SignedBody {
+  const body = encodeValue({
+    host: author.room.document?.host,
+    sequence,
+    answers: [],
+    results: [],
+    ...facts,
+  });
+  const signatures: (Uint8Array | null)[] = [];
+  author.signer.sign(concatBytes(new TextEncoder().encode('quorate member record 1\n'), body), (each) =>
+    signatures.push(each),
+  );
+  return {
+    body,
+    key: author.signer.publicKey,
+    signature: (signatures[0] ?? expect.fail('no signature')).slice(),
+  };
+}
+
+function sendRecord(from: VirtualTab, to: VirtualTab, record: SignedBody): void {
+  const key = { ...getPlace(from), generation: 0 };
+  const message = {
+    type: 'group',
+    key,
+    purpose: 'record',
+    digest: 0,
+    document: null,
+    canReport: true,
+  } as const;
+  from.mesh.send(to.id, 'control', encodeControlMessage({ ...message, records: [record] }));
+}
+
+test('an answer does not change the group’s document', async () => {
+  const { act, ada, jun } = await startClass(lab);
+  const version = jun.room.document?.version;
+  await act(ada.quorate.groups.answer('predict/1', 'a'));
+  expect(getGroup(jun).answers).toEqual([{ question: 'predict/1', node: ada.id, choice: 'a' }]);
+  expect(jun.room.document?.version).toBe(version);
+});
+
+test('a closed poll ignores an answer that was changed offline, and its author is notified', async () => {
+  const { sim, act, ada, jun, eve } = await startClass(raftActivity);
+  await act(ada.quorate.polls.open(lunch, { pausesRun: false }));
+  await act(jun.quorate.polls.answer(0));
+  jun.freeze();
+  await act(ada.quorate.polls.close());
+  for (const tab of [ada, eve]) tab.close();
+  jun.kill();
+  jun.open();
+  await sim.advanceWithPromises(3_000);
+  await act(jun.quorate.polls.answer(1));
+  ada.open();
+  await sim.advanceWithPromises(12_000);
+  for (const tab of [ada, jun])
+    expect(getGroup(tab).answers).toMatchObject([{ node: jun.id, choice: 'Pizza' }]);
+  expect(jun.quorate.room().rejectedUpdates).toMatchObject([{ kind: 'conflict' }]);
+  await expect(sim.waitFor(jun.quorate.polls.answer(1))).rejects.toMatchObject({ code: 'no-poll' });
+});
+
+test('a poll that is asked again, and a lab that is assigned again, start without answers', async () => {
+  const { act, teacher, ada, jun } = await startClass(raftActivity);
+  await act(ada.quorate.polls.open(lunch, { pausesRun: false }));
+  await act(jun.quorate.polls.answer(0));
+  await act(ada.quorate.polls.open(lunch, { pausesRun: false }));
+  expect(ada.quorate.room().poll?.answered).toBe(0);
+  await act(teacher.groups.start(lab));
+  await act(jun.quorate.groups.answer('predict/1', 'a'));
+  await act(teacher.groups.start(lab));
+  expect(getGroup(ada).answers).toEqual([]);
+});
+
+test('a removal unsolves only a round that nobody else has seen solved', async () => {
+  const { sim, act, teacher, ada, jun, eve } = await startClass(lab);
+  await act(
+    eve.quorate.groups.setLab({ ...initialProgress, revision: 1, verdicts: ['survived'], solved: [1] }),
+  );
+  const claim = {
+    ...getPlace(eve),
+    generation: 0,
+    lab: lab.id,
+    round: 3,
+    verdict: 'x',
+    isSolved: true,
+    revision: 2,
+  };
+  sendRecord(eve, ada, signRecord(eve, { results: [claim] }));
+  await sim.advanceWithPromises(12_000);
+  expect(getGroup(jun).lab?.solved).toEqual([1, 3]);
+  await act(teacher.members.remove(eve.id));
+  for (const tab of [ada, jun]) expect(getGroup(tab).lab?.solved).toEqual([1]);
+});
+
+test('a member can pass on neither an outsider’s record, nor a forged or an outdated one', async () => {
+  const { sim, act, ada, jun, eve, kim } = await startClass(lab);
+  const facts = (choice: string) => ({ answers: [{ ...getPlace(eve), question: 'predict/1', choice }] });
+  const claim = {
+    ...getPlace(eve),
+    generation: 0,
+    lab: lab.id,
+    round: 1,
+    verdict: 'x',
+    isSolved: true,
+    revision: 1,
+  };
+  await act(jun.quorate.groups.answer('predict/1', 'a'));
+  sendRecord(eve, ada, signRecord(kim, { results: [claim] }));
+  sendRecord(eve, ada, { ...signRecord(eve, facts('forged')), key: jun.signer.publicKey });
+  sendRecord(eve, ada, signRecord(jun, facts('outdated'), 1));
+  await sim.advanceWithPromises(500);
+  expect(getGroup(ada)).toMatchObject({ lab: null, answers: [{ node: jun.id, choice: 'a' }] });
+});
