@@ -175,6 +175,26 @@ describe('a policy', () => {
     expect(await eve.request('policy', next)).toEqual(ok);
   });
 
+  it('that was only proposed cannot undo a later lock, whatever its version number', async () => {
+    const { server, code, kim, eve, jun } = await openClass();
+    const { ticket, policy } = eve.credentials;
+    const proposal = kim.key.signPolicy(policy, { version: policy.version + 10_000 });
+    await kim.changePolicy({ ...rules({ locked: true }), removed: [eve.nodeId] });
+    const eveAgain = await openTab(server, 'eve');
+    expect(await eveAgain.joinWith({ ticket, policy: proposal })).toMatchObject(refusal('ticket-revoked'));
+    expect(await jun.request('apply', jun.key.createApplication(code, jun.socket.id))).toMatchObject(
+      refusal('room-locked'),
+    );
+  });
+
+  it('that is outdated is answered with the rules in force', async () => {
+    const { kim, ada, eve } = await openClass();
+    const { policy } = kim.credentials;
+    await eve.request('policy', kim.key.signPolicy(policy, { version: policy.version + 10_000 }));
+    await kim.changePolicy({ removed: [ada.nodeId] });
+    expect(kim.credentials.policy).toMatchObject({ version: policy.version + 10_000, removed: [] });
+  });
+
   it('of a dismissed co-host has no effect, and only listed members keep the tickets that it has issued', async () => {
     const { server, code, kim, eve, jun } = await openClass();
     await kim.changePolicy({ coHostList: kim.key.signCoHostList(code, 2, [eve.nodeId]) });

@@ -139,7 +139,11 @@ export class RoomService {
 
   presentPolicy(client: ConnectedClient, policy: RoomPolicy): AckResponse {
     if (client.membership?.room.host !== policy.host) return notInRoomRefusal;
-    return this.#applyPolicy(policy) === null ? refuse('bad-ticket') : { ok: true };
+    const room = this.#applyPolicy(policy);
+    if (room === null) return refuse('bad-ticket');
+    // The client would otherwise assume that its rules are in force.
+    if (!haveSameRules(policy, room.policy)) client.socket.emit('policy', room.policy);
+    return { ok: true };
   }
 
   leave(client: ConnectedClient): AckResponse {

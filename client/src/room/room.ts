@@ -409,9 +409,9 @@ export class Room {
   #spread({ signed: document }: RoomDocumentVersion): void {
     const { controlPlane } = this.#components;
     const { isFlooding } = this.#components.document;
-    if (!isFlooding && (this.#hasDocument || !this.reachability.isLargeRoom))
-      return controlPlane.broadcast({ type: 'document', document });
     // A new tab's first version is news only to neighbours that joined at the same time.
+    const mayBroadcast = !isFlooding && (this.#hasDocument || !this.reachability.isLargeRoom);
+    if (mayBroadcast && controlPlane.broadcaster.broadcast({ type: 'document', document })) return;
     for (const peer of this.reachability.peers)
       controlPlane.send(peer, { type: 'sync', document, tabs: [], wantsReply: false });
   }

@@ -5,6 +5,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { fuzzGroups } from './group-fuzzer.js';
 import { computeFuzzFingerprint, fuzzRoom } from './room-fuzzer.js';
 import { fuzzSeats } from './seat-fuzzer.js';
+import { fuzzSigners } from './signer-fuzzer.js';
 
 beforeEach(() => {
   // Tabs log every attack that they detect, which would flood the test output.
@@ -20,6 +21,11 @@ test.each(listSeeds([1, 2, 3, 4], 8))('a fuzzed room with seed %d violates no in
 
 test.each(listSeeds([5, 10], 4))('fuzzed groups with seed %d stay isolated and can restart', async (seed) => {
   const { violation, transcript } = await fuzzGroups({ seed, tabs: 7 + (seed % 4), steps: 30 });
+  expect(violation, transcript.join('\n')).toBeNull();
+});
+
+test.each(listSeeds([25, 26, 27], 4))('a room with seed %d recovers from a hostile signer', async (seed) => {
+  const { violation, transcript } = await fuzzSigners({ seed, steps: 30 });
   expect(violation, transcript.join('\n')).toBeNull();
 });
 

@@ -3,13 +3,14 @@ import { fuzzGroups } from './group-fuzzer.js';
 import { fuzzHostileMember } from './hostile-member.js';
 import { fuzzRoom, type RoomFuzzReport } from './room-fuzzer.js';
 import { fuzzSeats } from './seat-fuzzer.js';
+import { fuzzSigners } from './signer-fuzzer.js';
 
 // Tabs log each other's misbehaviour, which the fuzzer causes on purpose.
 console.warn = () => undefined;
 console.error = () => undefined;
 
 /** The parts of the group fuzzer. Each has a room of its own. */
-const groupFuzzers = [fuzzGroups, fuzzHostileMember];
+const groupFuzzers = [fuzzGroups, fuzzHostileMember, fuzzSigners];
 
 /**
  * Runs the room fuzzer with one seed. In every fifth room, or in all with `groups`, groups are working. Unless `tabs` is

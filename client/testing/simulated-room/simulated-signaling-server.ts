@@ -103,10 +103,17 @@ export class SimulatedSignalingServer {
     return 'host-away';
   }
 
-  /** Adopts a newer policy, passes it on, and disconnects the members whose tickets it revokes. */
-  presentPolicy(policy: RoomPolicy): void {
+  /**
+   * Adopts a newer policy, passes it on, and disconnects the members whose tickets it revokes. If the policy is
+   * outdated, `sender` receives the current one.
+   */
+  presentPolicy(policy: RoomPolicy, sender?: VirtualServerConnection): void {
     const before = this.#policy;
-    if (!this.#isUp || (before !== null && comparePolicies(policy, before) <= 0)) return;
+    if (!this.#isUp) return;
+    if (before !== null && comparePolicies(policy, before) <= 0) {
+      if (sender && !haveSameRules(policy, before)) this.#deliver(() => sender.onPolicy(before));
+      return;
+    }
     this.#policy = policy;
     if (before !== null && haveSameRules(policy, before)) return;
     for (const connection of this.#connections.values()) {
@@ -118,10 +125,8 @@ export class SimulatedSignalingServer {
   /** Adds a page as a member. An earlier connection with the same node id receives no further events. */
   join(connection: VirtualServerConnection): void {
     const { credentials } = connection;
-    this.presentPolicy(credentials.policy);
+    this.presentPolicy(credentials.policy, connection);
     const policy = this.#policy;
-    if (policy !== null && !haveSameRules(policy, credentials.policy))
-      this.#deliver(() => connection.onPolicy(policy));
     if (policy !== null && isTicketRevoked(policy, credentials.ticket)) return this.leave(connection, false);
     this.#connections.set(connection.member.nodeId, connection);
     this.#returning.delete(connection.member.nodeId);

@@ -269,7 +269,7 @@ export class VirtualTab {
     relay.disconnected.delete(this.id);
     server.connect(serverConnection);
     admission.onChange(() => {
-      if (!relay.disconnected.has(this.id)) server.presentPolicy(admission.policy);
+      if (!relay.disconnected.has(this.id)) server.presentPolicy(admission.policy, serverConnection);
     });
     // Join only after the node's disk is open, so that a tab that others have seen can always rejoin as the
     // same node.

@@ -1,3 +1,4 @@
+import { signalingLimits } from '@quorate/runtime/wire';
 import { QuorateError } from '../../api/error.js';
 import type { MembersApi, TabInfo } from '../../api/types.js';
 import { checkDisplayName, normalizeNameForComparison } from '../members/tabs/names.js';
@@ -11,9 +12,13 @@ import type { RoomApiPreconditions } from './preconditions.js';
 export function createMembersApi(preconditions: RoomApiPreconditions): Omit<MembersApi, 'list' | 'waiting'> {
   const change = (given: DocumentChange) => changeRoomDocument(preconditions.requireRoom(), given);
   const requireSigner = (): Room => preconditions.requireSigner();
-  const listAdmitted = () => requireSigner().admitted.listIds();
+  const requireMember = (node: string): string => {
+    const { admitted, document } = requireSigner();
+    const isKnown = document?.removed.includes(node) || admitted.list().some(({ nodeId }) => nodeId === node);
+    return isKnown ? node : preconditions.requireTab(node);
+  };
   return {
-    lock: async () => change({ kind: 'lock', admitted: listAdmitted() }),
+    lock: async () => change({ kind: 'lock', admitted: requireSigner().admitted.listIds() }),
     unlock: async () => change({ kind: 'unlock' }),
     appoint: async (node) => {
       const { tabs } = preconditions.requireRoom().info();
@@ -22,31 +27,29 @@ export function createMembersApi(preconditions: RoomApiPreconditions): Omit<Memb
       await change({ kind: 'appoint', node: preconditions.requireTab(node) });
     },
     dismiss: async (node) =>
-      change({ kind: 'dismiss', node: preconditions.requireTab(node), admitted: listAdmitted() }),
+      change({
+        kind: 'dismiss',
+        node: requireMember(node),
+        admitted: requireSigner().admitted.listKnownIds(),
+      }),
     rename: async (node, given) => {
       const name = checkDisplayName(given);
       assertNameIsFree(preconditions.requireRoom().info().tabs, node, name);
       await change({ kind: 'rename', node: preconditions.requireTab(node), name });
     },
     remove: async (given) => {
-      const known = new Set(
-        requireSigner()
-          .admitted.list()
-          .map(({ nodeId }) => nodeId),
-      );
+      const room = requireSigner();
+      const { document, admitted, admission } = room;
       const nodes = [given]
         .flat()
         // The student may have changed keys since the teacher selected them.
-        .map((node) => getCurrentKey(requireSigner().document, node))
-        .map((node) => (known.has(node) ? node : preconditions.requireTab(node)));
-      const { document, admission } = requireSigner();
-      // Without a teacher, every member is a co-host.
-      const coHosts = document?.groupWork?.includesHost ? admission.policy.coHostList.coHosts : [];
-      const dismissed = coHosts.filter((id) => nodes.includes(id));
-      for (const node of dismissed) await change({ kind: 'dismiss', node, admitted: listAdmitted() });
+        .map((node) => (document?.removed.includes(node) ? getCurrentKey(document, node) : node))
+        .map(requireMember);
+      if (!nodes.some((node) => admission.policy.coHostList.coHosts.includes(node)))
+        return change({ kind: 'remove', nodes, admitted: admitted.listIds() });
       // A co-host could have recorded a second key as someone else's spare, which no list of members shows.
-      const spares = dismissed.length > 0 ? listIdleSpares(requireSigner()) : [];
-      await change({ kind: 'remove', nodes: [...spares, ...nodes], admitted: listAdmitted() });
+      const all = [...new Set([...listIdleSpares(room), ...nodes])].slice(-signalingLimits.maxMembers);
+      await change({ kind: 'remove', nodes: all, admitted: admitted.listKnownIds() });
     },
     admit: async (node) => {
       if (

@@ -13,7 +13,7 @@ import type { Room } from '../room.js';
 import { checkDocumentChangePermission } from '../state/changes/change-rules.js';
 import type { DocumentChange } from '../state/changes/changes.js';
 import { getCurrentKey } from '../state/document/replaced-keys.js';
-import { maxCoHosts } from '../state/document/signed.js';
+import { isListExtensible, maxCoHosts } from '../state/document/signed.js';
 import { listPossibleSeats, listStudents } from './seat-claims.js';
 
 const checkEveryMs = 250;
@@ -93,7 +93,7 @@ function revokeReplacedCoHost({ roomVersion, self, isActingHost, admitted }: Roo
     const dismissal = { kind: 'dismiss', node } as const;
     if (coHostList.coHosts.includes(node)) {
       if (checkDocumentChangePermission(roomVersion, self, dismissal) === null)
-        return { ...dismissal, admitted: admitted.listIds() };
+        return { ...dismissal, admitted: admitted.listKnownIds() };
     } else if (document.admission.formerCoHosts.includes(node) && !document.removed.includes(node))
       return { kind: 'remove', nodes: [node], admitted: admitted.listIds() };
   }
@@ -109,7 +109,7 @@ function appointTablemate({
 }: Room): DocumentChange | null {
   const work = roomVersion?.document.groupWork;
   if (!isActingHost || !work?.includesHost || policy.coHostList.coHosts.length >= maxCoHosts) return null;
-  if (checkDocumentChangePermission(roomVersion, self, { kind: 'appoint' }) !== null) return null;
+  if (roomVersion === null || !isListExtensible(roomVersion)) return null;
   // A dismissed co-host is not appointed again.
   const node = findGroupOf(work.groups, self)?.members.find(
     (member) => reachability.isPresent(member) && !listIssuers(policy).includes(member),

@@ -105,12 +105,14 @@ export function findPolicyProblem(policy: RoomPolicy): string | null {
 /**
  * Orders two policies, and thereby the versions of the room document that contain them. Returns a positive number if
  * `a` takes precedence, and 0 only for the same version. The criteria, in order: ending the room, a newer co-host
- * list, a higher version number, being signed by the host, a higher signer id, that signer's clock, and the digest.
+ * list, a later epoch, a higher version number, being signed by the host, a higher signer id, that signer's clock,
+ * and the digest.
  */
 export function comparePolicies(a: RoomPolicy, b: RoomPolicy): number {
   return (
     Number(a.ended) - Number(b.ended) ||
     a.coHostList.version - b.coHostList.version ||
+    a.admission.epoch - b.admission.epoch ||
     a.version - b.version ||
     Number(a.key === a.coHostList.key) - Number(b.key === b.coHostList.key) ||
     (a.key === b.key ? 0 : compareIds(deriveNodeIdFromHex(a.key), deriveNodeIdFromHex(b.key))) ||

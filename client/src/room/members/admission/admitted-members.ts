@@ -53,32 +53,30 @@ export class AdmittedMembers {
 
   /** Returns the members in order of admission. A member that only the room document names has `admittedMs` 0. */
   list(): Member[] {
-    const { admission, document, roster } = this.#context;
+    const { admission, document } = this.#context;
     const { listed, epoch } = admission.policy.admission;
     const seated = document.version?.document.groupWork?.groups.flatMap(({ members }) => members) ?? [];
-    const all = [
-      ...[...listed, ...seated].map((nodeId) => ({
-        nodeId,
-        name: nodeId.slice(0, 6),
-        watch: false,
-        admittedMs: 0,
-        epoch,
-      })),
-      ...roster.list().map(({ ticket }) => ticket),
-      ...this.#seen,
-      admission.ticket,
-    ];
-    const byId = new Map(
-      all.filter((member) => this.#isValid(member)).map((member) => [member.nodeId, member]),
-    );
+    const named = [...listed, ...seated, ...admission.policy.coHostList.coHosts]
+      .map((nodeId) => ({ nodeId, name: nodeId.slice(0, 6), watch: false, admittedMs: 0, epoch }))
+      .filter((member) => this.#isValid(member));
+    const byId = new Map([...named, ...this.#listKnown().reverse()].map((member) => [member.nodeId, member]));
     return [...byId.values()].sort((a, b) => a.admittedMs - b.admittedMs);
   }
 
-  /** Returns the members whose tickets a new epoch keeps valid. */
+  /** Returns the members whose tickets a new epoch keeps valid. If there are too many, the known ones come first. */
   listIds(): NodeId[] {
-    return this.list()
-      .slice(0, signalingLimits.maxMembers)
-      .map(({ nodeId }) => nodeId);
+    return toIds([...this.#listKnown(), ...this.list()]);
+  }
+
+  /** Returns the members that this tab knows of without the room document, in which a co-host can name any key. */
+  listKnownIds(): NodeId[] {
+    return toIds(this.#listKnown());
+  }
+
+  #listKnown(): StoredMembers {
+    const { admission, roster } = this.#context;
+    const all = [admission.ticket, ...this.#seen, ...roster.list().map(({ ticket }) => ticket)];
+    return all.filter((member) => this.#isValid(member));
   }
 
   /** Adds the removed members that have never sent a record, so that they can be readmitted too. */
@@ -96,6 +94,10 @@ export class AdmittedMembers {
       (epoch >= policy.admission.epoch || isListed(policy, nodeId))
     );
   }
+}
+
+function toIds(members: readonly Member[]): NodeId[] {
+  return [...new Set(members.map(({ nodeId }) => nodeId))].slice(0, signalingLimits.maxMembers);
 }
 
 /** An applicant asks every second. One that has not asked for this many real ms has left. */

@@ -1,14 +1,17 @@
 import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
 import { type AdmissionRules, isHostOrCoHost, signalingLimits } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
-import { getActiveRun, type RoomDocument, setSpeed } from '../document/document.js';
+import { findGroupOf } from '../../../api/seating.js';
+import { getActiveRun, pruneRuns, type RoomDocument, setSpeed } from '../document/document.js';
 import { revokeSeats } from '../document/group-generation.js';
-import type { RoomDocumentVersion } from '../document/signed.js';
+import { getCurrentKey } from '../document/replaced-keys.js';
+import { isListExtensible, type RoomDocumentVersion } from '../document/signed.js';
 import { findSpare, listSpares } from '../document/spares.js';
-import type { ChangeContext, ChangeOf, Reducers } from './changes.js';
+import { checkDocumentChangePermission } from './change-rules.js';
+import type { ChangeContext, ChangeOf, DocumentChange, Reducers } from './changes.js';
 import { createPermissionDeniedError } from './permissions.js';
 
-const { maxMembers, maxFormerCoHosts } = signalingLimits;
+const { maxMembers, maxCoHosts, maxFormerCoHosts } = signalingLimits;
 
 /** The changes to the admission rules. */
 export const admissionReducers = {
@@ -16,11 +19,16 @@ export const admissionReducers = {
     admission: { ...startEpoch(admission, admitted, removed), locked: true },
   }),
   unlock: ({ admission }) => ({ admission: { ...admission, locked: false } }),
-  remove(document, { nodes, admitted }, { version }) {
+  remove(document, change, context) {
+    const { nodes, admitted } = change;
+    const { policy } = context.version;
     const { speedOverride } = document;
+    const next = { ...document, ...dismiss(document, change, context) };
+    const coHostList = { ...policy.coHostList, coHosts: [...changeCoHosts(change, context)] };
     return {
-      ...removeMembers(version, nodes, admitted),
-      ...(speedOverride && nodes.includes(speedOverride.by) && setSpeed(document, speedOverride.original)),
+      ...next,
+      ...removeMembers({ document: next, policy: { ...policy, coHostList } }, nodes, admitted),
+      ...(speedOverride && nodes.includes(speedOverride.by) && setSpeed(next, speedOverride.original)),
     };
   },
   admit({ admission, removed, replaced }, { node }) {
@@ -33,12 +41,68 @@ export const admissionReducers = {
     };
   },
   addSpare,
-  dismiss({ admission, removed }, { node, admitted }, { version }) {
-    if (!version.coHostList.coHosts.includes(node)) return {};
-    const formerCoHosts = union(admission.formerCoHosts, [node]).slice(-maxFormerCoHosts);
-    return { admission: { ...startEpoch(admission, admitted, removed), formerCoHosts } };
-  },
+  dismiss,
 } satisfies Partial<Reducers>;
+
+type Dismissal = ChangeOf<'dismiss' | 'remove'>;
+
+/** Returns the co-hosts that a change dismisses. Without a teacher every member is one, so a removal dismisses too. */
+function listDismissed(change: Dismissal, { version, signer }: ChangeContext): NodeId[] {
+  const { coHosts, appointments } = version.coHostList;
+  if (change.kind === 'dismiss') return coHosts.filter((node) => node === change.node);
+  const nodes = appointments ? coHosts.filter((node) => change.nodes.includes(node)) : [];
+  if (nodes.some((node) => checkDocumentChangePermission(version, signer, { kind: 'dismiss', node })))
+    throw createPermissionDeniedError();
+  return nodes;
+}
+
+/** Returns the co-hosts after a change. */
+export function changeCoHosts(change: DocumentChange, context: ChangeContext): readonly NodeId[] {
+  const { coHosts, appointments } = context.version.coHostList;
+  const { document } = context.version;
+  const { host, removed, groupWork } = document;
+  if (change.kind === 'dismiss' || change.kind === 'remove') {
+    const dismissed = listDismissed(change, context);
+    const others = without(coHosts, dismissed);
+    if (dismissed.length === 0 || !appointments || context.signer !== host) return others;
+    // A dismissed co-host may have appointed keys that nobody sees at the table.
+    const isSeated = (node: NodeId) => findGroupOf(groupWork?.groups ?? [], getCurrentKey(document, node));
+    return others.filter((node) => change.admitted.includes(node) && isSeated(node));
+  }
+  if (change.kind !== 'appoint' || change.node === host || coHosts.includes(change.node)) return coHosts;
+  if (removed.includes(change.node))
+    throw new QuorateError('not-allowed', 'That tab has been removed from the room.');
+  if (coHosts.length >= maxCoHosts)
+    throw new QuorateError('too-large', `A room has at most ${maxCoHosts} co-hosts.`);
+  return [...coHosts, change.node];
+}
+
+/**
+ * Starts an epoch, and rebuilds what a co-host can fill with keys of its own: only the `admitted` members keep a
+ * ticket, a seat, a name or an entry as a spare.
+ */
+function dismiss(document: RoomDocument, change: Dismissal, context: ChangeContext): Partial<RoomDocument> {
+  const dismissed = listDismissed(change, context);
+  if (dismissed.length === 0) return {};
+  const { admission, removed, groupWork: work } = document;
+  const isKnown = (node: NodeId): boolean => change.admitted.includes(node) || removed.includes(node);
+  const unknown = work?.groups.flatMap(({ members }) => without(members, change.admitted)) ?? [];
+  const formerCoHosts = [...without(admission.formerCoHosts, dismissed), ...dismissed].slice(
+    -maxFormerCoHosts,
+  );
+  return {
+    admission: { ...startEpoch({ ...admission, listed: [] }, change.admitted, removed), formerCoHosts },
+    groupWork: work && {
+      ...revokeSeats(work, unknown),
+      includesHost: work.includesHost && isListExtensible(context.version),
+    },
+    names: document.names.filter(({ node }) => isKnown(node)),
+    spares: document.spares.filter(({ node }) => isKnown(node)),
+    runs: pruneRuns(document.runs),
+    // The server must receive the new policy.
+    signalingEnabled: true,
+  };
+}
 
 function addSpare(
   document: RoomDocument,
@@ -77,12 +141,12 @@ function startEpoch(
   admitted: readonly NodeId[],
   removed: readonly NodeId[],
 ): AdmissionRules {
-  const listed = without(union(rules.listed, admitted), removed).slice(0, maxMembers);
+  const listed = without(union(admitted, rules.listed), removed).slice(0, maxMembers);
   return { ...rules, epoch: nextCounterValue(rules.epoch), listed };
 }
 
 export function removeMembers(
-  { document, policy }: RoomDocumentVersion,
+  { document, policy }: Pick<RoomDocumentVersion, 'document' | 'policy'>,
   nodes: readonly NodeId[],
   admitted: readonly NodeId[],
 ): Partial<RoomDocument> {

@@ -1,9 +1,8 @@
 import { type NodeId, nextCounterValue, parsePublicOptions, type RunId } from '@quorate/protocols/core';
 import { computeEncodedLength } from '@quorate/protocols/encoding';
-import { countHostAppointees, isHostOrCoHost } from '@quorate/runtime/wire';
+import { isHostOrCoHost } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { mapError, QuorateError } from '../../../api/error.js';
-import { findGroupOf } from '../../../api/seating.js';
 import { checkFaultCount, listFaultNodes, requireProtocol, validateVoters } from '../../../api/validation.js';
 import {
   addBreakpoints,
@@ -14,10 +13,12 @@ import {
 import {
   countChangesBySigner,
   findActiveRun,
+  isActivityTooLarge,
   maxDocumentSigners,
   maxHiddenWords,
   maxRenamedTabs,
   type RoomDocument,
+  RoomDocumentSchema,
   type RunEntry,
   ServerIdListSchema,
   setSpeed,
@@ -26,13 +27,15 @@ import {
   upsertRun,
 } from '../document/document.js';
 import { isPollAcceptingAnswers } from '../document/poll.js';
-import { getCurrentKey } from '../document/replaced-keys.js';
-import { signNextDocumentVersion } from '../document/sign-document.js';
-import { hasPrivilegedSpare, maxCoHosts, type RoomDocumentVersion } from '../document/signed.js';
+import { signRoomDocument } from '../document/sign-document.js';
+import { hasPrivilegedSpare, type RoomDocumentVersion } from '../document/signed.js';
+import { catchQuorateError } from '../done-callback.js';
 import { assertNoGroupWork, assertNothingRunning, requireGroup } from './activity-checks.js';
-import { admissionReducers, unlistIdleSpares } from './admission-changes.js';
+import { admissionReducers, changeCoHosts, unlistIdleSpares } from './admission-changes.js';
+import { changesAdmission } from './change-rules.js';
 import type { ChangeContext, ChangeOf, DocumentChange, DocumentChangeKind, Reducers } from './changes.js';
 import { groupReducers } from './group-changes.js';
+import { listSigners } from './permissions.js';
 import { getPollIfRunActive, pollReducers } from './poll-changes.js';
 import { seatReducers, settleSeats } from './seat-changes.js';
 
@@ -47,6 +50,8 @@ export type AppliedChange = { readonly document: RoomDocument; readonly coHosts:
 /**
  * Returns the unsigned document and co-host list that result from `signer` making this change. Throws a
  * `QuorateError` if the change no longer applies.
+ *
+ * A co-host can sign any activity, so a change of the admission rules discards an activity that is in its way.
  */
 export function applyDocumentChange(
   version: RoomDocumentVersion,
@@ -55,12 +60,25 @@ export function applyDocumentChange(
   nowMs: number,
   requester = signer,
 ): AppliedChange {
+  const applyTo = (document: RoomDocument): AppliedChange =>
+    computeNextVersion(change, { version: { ...version, document }, signer, requester }, nowMs);
+  if (!changesAdmission(change)) return applyTo(version.document);
+  const next = catchQuorateError(() => applyTo(version.document));
+  if (!(next instanceof QuorateError) && v.is(RoomDocumentSchema, next.document)) return next;
+  const groupWork = version.document.groupWork && { ...version.document.groupWork, assignment: null };
+  return applyTo({ ...version.document, groupWork, runs: [], poll: null, lesson: null });
+}
+
+function computeNextVersion(change: DocumentChange, context: ChangeContext, nowMs: number): AppliedChange {
+  const { version, signer } = context;
   const { document } = version;
   if (document.ended) throw new QuorateError('ended', 'The room has been ended by its host.');
-  const fields = reduce(change.kind, change, { version, signer, requester });
+  const fields = reduce(change.kind, change, context);
   if (change.kind !== 'restoreActivity') assertNoRevivedRun(document, fields.runs ?? []);
   const { runs, poll } = { ...document, ...fields };
-  const coHosts = changeCoHosts(version, change, signer);
+  if (isActivityTooLarge({ ...document, ...fields }))
+    throw new QuorateError('too-large', 'The room document would be too large.');
+  const coHosts = changeCoHosts(change, context);
   if (hasPrivilegedSpare({ ...document, ...fields }, coHosts))
     throw new QuorateError('not-allowed', 'A spare node has neither a seat nor a role.');
   return {
@@ -78,7 +96,7 @@ export function applyDocumentChange(
 }
 
 /** The code that creates a document's next version. It is not in the first download. */
-export const authoring = { apply: applyDocumentChange, signRoomDocument: signNextDocumentVersion };
+export const authoring = { apply: applyDocumentChange, signRoomDocument };
 export type Authoring = typeof authoring;
 
 /**
@@ -285,39 +303,16 @@ function renameTab({ names }: RoomDocument, node: NodeId, name: string): RoomDoc
   return [...others, { node, name }];
 }
 
-function changeCoHosts(
-  { coHostList, document }: RoomDocumentVersion,
-  change: DocumentChange,
-  signer: NodeId,
-): readonly NodeId[] {
-  if (change.kind !== 'appoint' && change.kind !== 'dismiss') return coHostList.coHosts;
-  const { host, removed, groupWork } = document;
-  // The host must not endorse a key that a co-host has appointed and that nobody sees at the table.
-  const coHosts = coHostList.coHosts.filter(
-    (id, i) =>
-      signer !== host ||
-      i < countHostAppointees(coHostList) ||
-      findGroupOf(groupWork?.groups ?? [], getCurrentKey(document, id)),
-  );
-  if (change.kind === 'dismiss') return coHosts.filter((id) => id !== change.node);
-  if (change.node === host || coHosts.includes(change.node)) return coHosts;
-  if (removed.includes(change.node))
-    throw new QuorateError('not-allowed', 'That tab has been removed from the room.');
-  if (coHosts.length >= maxCoHosts)
-    throw new QuorateError('too-large', `A room has at most ${maxCoHosts} co-hosts.`);
-  return [...coHosts, change.node];
-}
-
 /**
  * Returns the document's per-signer change counters with `signer`'s incremented. If there are too many
  * counters, those of former co-hosts are dropped.
  */
-function countChange({ document, coHostList }: RoomDocumentVersion, signer: NodeId): RoomDocument['changes'] {
+function countChange(version: RoomDocumentVersion, signer: NodeId): RoomDocument['changes'] {
+  const { document } = version;
   const count = nextCounterValue(countChangesBySigner(document, signer));
-  const changes = [...document.changes.filter(({ by }) => by !== signer), { by: signer, count }];
-  while (changes.length > maxDocumentSigners) {
-    const former = changes.findIndex(({ by }) => by !== document.host && !coHostList.coHosts.includes(by));
-    changes.splice(former, 1);
-  }
-  return changes;
+  const isCurrent = ({ by }: { by: NodeId }): number => Number(listSigners(version).includes(by));
+  const others = document.changes
+    .filter(({ by }) => by !== signer)
+    .sort((a, b) => isCurrent(a) - isCurrent(b));
+  return [...others, { by: signer, count }].slice(-maxDocumentSigners);
 }

@@ -21,7 +21,11 @@ type ChangeRule<Kind extends DocumentChangeKind> = Scope &
 
 /** A change to an activity applies to a group's document while groups work, and otherwise to the room document. */
 type Scope =
-  | { readonly scope: 'room' }
+  | {
+      readonly scope: 'room';
+      /** Set if the change decides who may be in the room. It then outranks every proposal, and no activity can block it. */
+      readonly changesAdmission?: true;
+    }
   | {
       readonly scope: 'activity';
       /** What a new generation keeps of the change's effect if a removed member may have forged it. */
@@ -52,6 +56,7 @@ const roomSetting = { scope: 'room', who: may.signers, witness: 'always', isDura
 /** A restriction must hold whatever else has happened, and must not wait for anyone. */
 const restriction = { scope: 'room', witness: 'never', isDurable: true, madeAgainst: nothing } as const;
 const membership = { scope: 'room', witness: 'never', isDurable: true } as const;
+const admissionChange = { ...membership, changesAdmission: true } as const;
 
 const changeRules: { readonly [Kind in DocumentChangeKind]: ChangeRule<Kind> } = {
   start: { ...runControl, who: may.starters },
@@ -122,8 +127,12 @@ const changeRules: { readonly [Kind in DocumentChangeKind]: ChangeRule<Kind> } =
     madeAgainst: nothing,
   },
   addSpare: { ...membership, who: may.signers, madeAgainst: nothing, isAutomatic: true },
-  admit: { ...membership, who: may.signers, madeAgainst: ({ removed }, { node }) => removed.includes(node) },
-  unlock: { ...membership, who: may.signers, madeAgainst: ({ admission }) => admission.epoch },
+  admit: {
+    ...admissionChange,
+    who: may.signers,
+    madeAgainst: ({ removed }, { node }) => removed.includes(node),
+  },
+  unlock: { ...admissionChange, who: may.signers, madeAgainst: ({ admission }) => admission.epoch },
   appoint: {
     ...membership,
     who: may.hostOrSeniorCoHost,
@@ -145,9 +154,9 @@ const changeRules: { readonly [Kind in DocumentChangeKind]: ChangeRule<Kind> } =
   },
 
   hideWord: { ...restriction, who: may.signers },
-  lock: { ...restriction, who: may.signers },
-  remove: { ...restriction, who: may.signers },
-  dismiss: { ...restriction, who: may.hostOrSeniorCoHost },
+  lock: { ...restriction, ...admissionChange, who: may.signers },
+  remove: { ...restriction, ...admissionChange, who: may.signers },
+  dismiss: { ...restriction, ...admissionChange, who: may.hostOrSeniorCoHost },
   end: { ...restriction, who: may.host },
 };
 
@@ -167,6 +176,10 @@ export function isActivityChange({ kind }: DocumentChange): boolean {
 /** Returns whether a change is a control, which takes effect promptly or never, and is therefore not durable. */
 export function isControl({ kind }: DocumentChange): boolean {
   return changeRules[kind].isDurable !== true;
+}
+
+export function changesAdmission({ kind }: DocumentChange): boolean {
+  return 'changesAdmission' in changeRules[kind];
 }
 
 export function isAutomaticKind({ kind }: DocumentChange): boolean {

@@ -3,7 +3,7 @@ import { isHostOrCoHost } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
 import { isSeatingFixed } from '../../../api/seating.js';
 import type { GroupAssignment, GroupLessonProgress, LabProgress } from '../../../api/types.js';
-import { type GroupState, type RoomDocument, stopRuns } from '../document/document.js';
+import { type GroupState, pruneRuns, type RoomDocument, stopRuns } from '../document/document.js';
 import { requireGroup, requireGroupWork } from './activity-checks.js';
 import type { ChangeContext, ChangeOf, Reducers } from './changes.js';
 import { mergeSeating } from './seat-changes.js';
@@ -35,7 +35,7 @@ function assign(
   const { groups } = isHostOrCoHost(version.policy, requester) && !isSeatingFixed(work) ? start : work;
   return {
     groupWork: { ...work, groups, assignment: { serial, activity, paused: false, move: null } },
-    runs: stopRuns(document.runs),
+    runs: pruneRuns(stopRuns(document.runs)),
     poll: null,
     lesson: null,
   };

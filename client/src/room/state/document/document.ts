@@ -33,6 +33,12 @@ export const maxRunsInDocument = 16;
 /** Maximum total size of the stopped runs. Every version of the document carries them to every tab. */
 const maxStoppedRunsBytes = 16 * 1024;
 
+/**
+ * Maximum size of the fields that the schema alone does not keep small. The other fields take less than this again,
+ * so a document has space for every change of the membership.
+ */
+const maxActivityBytes = 384 * 1024;
+
 export const RunSpeedSchema = v.pipe(v.number(), v.minValue(minClusterSpeed), v.maxValue(1));
 export const FaultEntrySchema = v.object({ id: v.pipe(v.string(), v.maxLength(64)), fault: faultSchema });
 export const BreakpointIdSchema = v.pipe(v.string(), v.maxLength(64));
@@ -293,6 +299,17 @@ export function countChangesBySigner(document: Pick<RoomDocument, 'changes'>, si
   return document.changes.find(({ by }) => by === signer)?.count ?? 0;
 }
 
+/** Returns whether a document's activity is too large to be signed or accepted. */
+export function isActivityTooLarge({ runs, lesson, groupWork }: RoomDocument): boolean {
+  // The values are nested as in a signed version, because the decoder accepts one more level than the encoder.
+  const document = { runs, lesson, groupWork: { assignment: { activity: groupWork?.assignment?.activity } } };
+  try {
+    return computeEncodedLength({ document }) > maxActivityBytes;
+  } catch {
+    return true;
+  }
+}
+
 /** Returns the active run, or null if there is none. */
 export function getActiveRun(document: RoomDocument | null): RunEntry | null {
   return document?.runs.findLast(({ running }) => running) ?? null;
@@ -324,15 +341,15 @@ export function isParticipant(document: RoomDocument | null, node: NodeId): bool
   return listGroupNodes(document)?.includes(node) ?? true;
 }
 
-/**
- * Adds or replaces a run. Stopped runs lose their faults, breakpoints and source code, and the oldest are evicted
- * beyond the limits.
- */
+/** Adds or replaces a run, and prunes the stopped ones. */
 export function upsertRun(runs: readonly RunEntry[], entry: RunEntry): RunEntry[] {
-  const replaced = runs.some((run) => run.id === entry.id)
-    ? runs.map((run) => (run.id === entry.id ? entry : run))
-    : [...runs, entry];
-  const kept = replaced.map((run) =>
+  const isListed = runs.some((run) => run.id === entry.id);
+  return pruneRuns(isListed ? runs.map((run) => (run.id === entry.id ? entry : run)) : [...runs, entry]);
+}
+
+/** Removes the faults, breakpoints and source code of stopped runs, and evicts the oldest beyond the limits. */
+export function pruneRuns(runs: readonly RunEntry[]): RunEntry[] {
+  const kept = runs.map((run) =>
     run.running
       ? run
       : { ...run, faults: [], breakpoints: [], options: run.protocol === 'custom' ? {} : run.options },

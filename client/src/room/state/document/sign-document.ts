@@ -2,13 +2,14 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { maxCounter, type NodeId, nextCounterValue } from '@quorate/protocols/core';
 import { encodeValue } from '@quorate/protocols/encoding';
-import { countHostAppointees, encodeCoHostList, encodePolicy } from '@quorate/runtime/wire';
+import { countHostAppointees, encodeCoHostList, encodePolicy, type RoomPolicy } from '@quorate/runtime/wire';
 import type { RoomDocument } from './document.js';
 import {
   type CoHostList,
   decodeDocumentVersion,
   extractPolicy,
   InvalidDocumentVersionError,
+  isListExtensible,
   type RoomDocumentVersion,
   type SignedDocument,
   type Signer,
@@ -23,6 +24,40 @@ export function signFirstDocumentVersion(signer: Signer, document: RoomDocument,
 }
 
 /**
+ * How much a change adds to the version number. A witnessed one outranks the changes that a tab has made alone, and a
+ * control outranks those who have only reaffirmed an older version.
+ */
+const versionSteps = { reaffirm: 100, control: 10_000, admission: 20_000 } as const;
+
+/** What determines the rank of a version: the kind of its change, unless it is an ordinary one. */
+export type VersionStep = keyof typeof versionSteps | null;
+
+/**
+ * Numbers and signs the version that follows `base`. `newest` is the highest policy that this tab has seen.
+ *
+ * A witness can keep a proposal that its author never adopted, and present it at any time. A change of the admission
+ * rules therefore takes a greater step than any proposal. The host takes that step in the number of the co-host list,
+ * which also outranks whatever a co-host has signed.
+ */
+export function signRoomDocument(
+  signer: Signer,
+  base: RoomDocumentVersion,
+  { document, coHosts, step }: { document: RoomDocument; coHosts: readonly NodeId[]; step: VersionStep },
+  newest: RoomPolicy,
+  done: OnSigned,
+): void {
+  if (step === null) return signNextDocumentVersion(signer, base, document, coHosts, done);
+  if (step === 'admission' && signer.node === document.host) {
+    const number = Math.max(base.coHostList.version, newest.coHostList.version) + 2;
+    return signUnderNewList(signer, base, document, coHosts, number, done);
+  }
+  const previous = Math.max(base.document.version, step === 'admission' ? newest.version : 0);
+  const version = Math.min(previous + versionSteps[step], maxCounter);
+  const witnessed = step === 'control' ? nextCounterValue(document.witnessed) : document.witnessed;
+  signNextDocumentVersion(signer, base, { ...document, version, witnessed }, coHosts, done);
+}
+
+/**
  * Signs the document version that follows `base`, and calls `done` with null if signing fails. Only the host
  * can change the part of `coHosts` that carries its signature.
  */
@@ -33,32 +68,52 @@ export function signNextDocumentVersion(
   coHosts: readonly NodeId[],
   done: OnSigned,
 ): void {
-  const isSame =
-    coHosts.length === base.coHostList.coHosts.length &&
-    coHosts.every((id, i) => id === base.coHostList.coHosts[i]);
-  // A co-host can sign any version number. If numbers get too high, the host restarts them under a new
-  // co-host list.
-  const mustRenumber = document.version > maxCounter / 2 && signer.node === document.host;
-  if (isSame && !mustRenumber) return signDocument(signer, base.coHostList, base.signed, document, done);
+  const isHost = signer.node === document.host;
+  if (coHosts.join() === base.coHostList.coHosts.join() && !(isHost && isInflated(document.version)))
+    return signDocument(signer, base.coHostList, base.signed, document, done);
   const { appointments, ...coHostList } = base.coHostList;
-  if (appointments && signer.node !== document.host) {
-    const kept = appointments.filter((_, i) =>
-      coHostList.coHosts
-        .slice(0, countHostAppointees(base.coHostList) + i + 1)
-        .every((id, at) => id === coHosts[at]),
-    );
-    return signAppointments(
-      signer,
-      base,
-      { ...coHostList, coHosts: [...coHosts], appointments: kept },
-      document,
-      done,
-    );
-  }
-  const version = nextCounterValue(base.coHostList.version);
-  const first = mustRenumber ? { ...document, version: 1 } : document;
-  const extension = document.groupWork?.includesHost && { appointments: [] };
-  signAll(signer, { ...coHostList, ...extension, version, coHosts: [...coHosts] }, first, done);
+  if (isHost || !appointments)
+    return signUnderNewList(signer, base, document, coHosts, coHostList.version + 1, done);
+  const kept = appointments.filter((_, i) =>
+    coHostList.coHosts
+      .slice(0, countHostAppointees(base.coHostList) + i + 1)
+      .every((id, at) => id === coHosts[at]),
+  );
+  signAppointments(
+    signer,
+    base,
+    { ...coHostList, coHosts: [...coHosts], appointments: kept },
+    document,
+    done,
+  );
+}
+
+/** Returns whether a counter is higher than correct tabs ever count. A co-host can sign any number. */
+function isInflated(counter: number): boolean {
+  return counter > maxCounter / 2;
+}
+
+/** Signs a co-host list with this number as the host, and then the document. Inflated counters start again. */
+function signUnderNewList(
+  signer: Signer,
+  base: RoomDocumentVersion,
+  document: RoomDocument,
+  coHosts: readonly NodeId[],
+  version: number,
+  done: OnSigned,
+): void {
+  const { code, key } = base.coHostList;
+  const extension = isListExtensible({ ...base, document }) && { appointments: [] };
+  const counters = {
+    version: isInflated(document.version) ? 1 : document.version,
+    witnessed: isInflated(document.witnessed) ? 0 : document.witnessed,
+  };
+  signAll(
+    signer,
+    { code, version, key, coHosts: [...coHosts], ...extension },
+    { ...document, ...counters },
+    done,
+  );
 }
 
 type SignedCoHostList = Pick<SignedDocument, 'coHostList' | 'coHostListSignature'>;

@@ -41,7 +41,7 @@ const bytesOf = (bytes: number) => v.pipe(bytesUpTo(bytes), v.minLength(bytes));
 export const SignedDocumentSchema = v.object({
   coHostList: bytesUpTo(4_096),
   coHostListSignature: bytesOf(64),
-  /** The encoded room document. The largest valid document is about half of this size limit. */
+  /** The encoded room document. The largest that a correct tab signs is below 768 KiB. */
   body: bytesUpTo(1024 * 1024),
   /** The public key that signed the document. */
   key: bytesOf(32),
@@ -152,6 +152,16 @@ export function hasPrivilegedSpare(
   return spares.some(
     ({ node }) => [host, ...coHosts].includes(node) || findGroupOf(groupWork?.groups ?? [], node),
   );
+}
+
+/**
+ * Returns whether co-hosts may appoint others, as in a room without a teacher. A co-host can sign any document, so the
+ * document decides only while there is no co-host.
+ */
+export function isListExtensible({ coHostList, document }: RoomDocumentVersion): boolean {
+  return coHostList.coHosts.length === 0
+    ? document.groupWork?.includesHost === true
+    : coHostList.appointments !== undefined;
 }
 
 /** Verifies the signatures on a version's co-host list, and the signer's on the document. */

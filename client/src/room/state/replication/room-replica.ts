@@ -1,10 +1,13 @@
-import { maxCounter, type NodeId, nextCounterValue } from '@quorate/protocols/core';
+import type { NodeId } from '@quorate/protocols/core';
+import { comparePolicies, type RoomPolicy } from '@quorate/runtime/wire';
+import { changesAdmission } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
 import { listSigners } from '../changes/permissions.js';
-import { countChangesBySigner } from '../document/document.js';
+import { isActivityTooLarge } from '../document/document.js';
 import {
   compareDocumentVersions,
   decodeDocumentVersion,
+  InvalidDocumentVersionError,
   type RoomDocumentVersion,
   type SignedDocument,
   type Signer,
@@ -14,12 +17,6 @@ import type { NextVersion } from './change-author.js';
 import { DocumentReplica, type DocumentReplicaOptions } from './document-replica.js';
 import type { StoredChanges } from './own-changes.js';
 
-/**
- * How much a witnessed change adds to the version number, whose order the signaling server shares. Both kinds outrank
- * the changes that a tab has made alone, and a control outranks those who have only reaffirmed an older version.
- */
-const versionSteps = { reaffirm: 100, control: 10_000 } as const;
-
 export type RoomDocumentReplicaOptions = DocumentReplicaOptions & {
   readonly code: string;
   /** The host whose room has admitted this tab. */
@@ -27,6 +24,8 @@ export type RoomDocumentReplicaOptions = DocumentReplicaOptions & {
   /** The verified version that this tab loaded from disk, if any. */
   readonly stored: RoomDocumentVersion | null;
   readonly storedChanges?: StoredChanges;
+  /** Holds the highest policy that this tab has seen, which may have arrived without its document. */
+  readonly admission?: { readonly policy: RoomPolicy };
 };
 
 /** This tab's replica of the room document, which the host and co-hosts sign. */
@@ -35,6 +34,7 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
   readonly #self: NodeId;
   readonly #code: string;
   readonly #host: NodeId;
+  readonly #admission: RoomDocumentReplicaOptions['admission'];
 
   constructor(options: RoomDocumentReplicaOptions) {
     const { self, stored, host, code, storedChanges = [] } = options;
@@ -45,6 +45,7 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
     this.onLost((kind, by, message) => this.note(kind, by, message));
     this.#code = code;
     this.#host = host;
+    this.#admission = options.admission;
   }
 
   protected override compare = compareDocumentVersions;
@@ -56,23 +57,23 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
 
   /** Restores the activity if a version with fewer witnessed controls has won, as one with a new co-host list does. */
   protected override findMerge(
-    { document: replaced }: RoomDocumentVersion,
+    { document: replaced, coHostList }: RoomDocumentVersion,
     version: RoomDocumentVersion,
   ): DocumentChange | null {
     const { document } = version;
     const signers = listSigners(version);
     if (replaced.witnessed <= document.witnessed || !signers.includes(this.#self)) return null;
-    // A dismissal overrides whatever the co-host has signed meanwhile.
-    const isTrusted = replaced.changes.every(
-      ({ by, count }) => signers.includes(by) || count <= countChangesBySigner(document, by),
-    );
+    // A dismissed co-host may have written any part of the replaced version.
+    const isDismissed = (id: NodeId) =>
+      !signers.includes(id) && document.admission.formerCoHosts.includes(id);
+    if (coHostList.coHosts.some(isDismissed)) return null;
     const { witnessed, groupWork, runs, speed, poll, lesson } = replaced;
-    const activity = { witnessed, groupWork, runs, speed, poll, lesson };
-    return isTrusted ? { kind: 'restoreActivity', activity } : null;
+    return { kind: 'restoreActivity', activity: { witnessed, groupWork, runs, speed, poll, lesson } };
   }
 
   protected override decode(from: NodeId, signed: SignedDocument): RoomDocumentVersion | null {
     const version = decodeDocumentVersion(signed, this.#code);
+    if (isActivityTooLarge(version.document)) throw new InvalidDocumentVersionError('it is too large');
     const { host } = version.document;
     if (host === this.#host) return version;
     this.refuse(from, 'other-host', `a room document from another host, ${host}`);
@@ -85,13 +86,14 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
     { document, coHosts, signRoomDocument, change, isWitnessed }: NextVersion,
     done: (version: RoomDocumentVersion | null) => void,
   ): void {
-    const kind = change.kind === 'reaffirm' ? change.kind : 'control';
     // An appointment outranks other versions by its co-host list.
-    const counters = isWitnessed &&
-      change.kind !== 'appoint' && {
-        version: Math.min(base.document.version + versionSteps[kind], maxCounter),
-        witnessed: kind === 'control' ? nextCounterValue(document.witnessed) : document.witnessed,
-      };
-    signRoomDocument(signer, base, { ...document, ...counters }, coHosts, done);
+    const isRanked = isWitnessed && change.kind !== 'appoint';
+    const witnessedStep = change.kind === 'reaffirm' ? change.kind : 'control';
+    const step = changesAdmission(change) ? 'admission' : isRanked ? witnessedStep : null;
+    const newest = this.#admission?.policy ?? base.policy;
+    signRoomDocument(signer, base, { document, coHosts, step }, newest, (version) =>
+      // The server would ignore these rules. Only a co-host can be outranked here.
+      done(version && step === 'admission' && comparePolicies(version.policy, newest) <= 0 ? null : version),
+    );
   }
 }

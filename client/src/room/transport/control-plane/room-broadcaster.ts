@@ -93,12 +93,14 @@ export class RoomBroadcaster {
     this.verifier = new BroadcastVerifier(context);
   }
 
-  /** Broadcasts a message to every other tab in the room. */
-  broadcast(update: RoomBroadcast): void {
+  /** Broadcasts a message to every other tab in the room. Returns false if it is too large. */
+  broadcast(update: RoomBroadcast): boolean {
     const body = encodeBroadcast(update);
     // Anti-entropy later detects an update that is dropped here.
-    if (body.length > maxBodyBytes)
-      return console.warn(`A room broadcast of ${body.length} bytes is too large to send.`);
+    if (body.length > maxBodyBytes) {
+      console.warn(`A room broadcast of ${body.length} bytes is too large to send.`);
+      return false;
+    }
     const { sendToPeers, reachability } = this.#context;
     sendToPeers({ type: 'broadcast', payload: body }, update.type);
     // Without any link, the overlay queues the broadcast for the first neighbour.
@@ -112,6 +114,7 @@ export class RoomBroadcaster {
         else sendToPeers({ type: 'sync', document: null, tabs: [signed], wantsReply: false }, 'tab');
       });
     } else if (needsGossip()) this.#sign(body, (signed) => this.overlay.broadcast(signed));
+    return true;
   }
 
   /** Calls `done` once the broadcasts so far have been signed and sent. */
