@@ -33,6 +33,7 @@ import { listDistrusted } from '../../state/document/replaced-keys.js';
 import type { RoomDocumentVersion } from '../../state/document/signed.js';
 import { listGroupNodes } from '../../state/document/spares.js';
 import type { DoneCallback } from '../../state/done-callback.js';
+import { propagationMs } from '../../state/replication/version-inbox.js';
 import type { Saver } from '../../state/saver.js';
 import type { RoomServices } from '../../transport/control-plane/control-plane.js';
 import type { RoomLinks } from '../../transport/links/room-links.js';
@@ -49,8 +50,6 @@ const breakpointCrashReason = 'crashed at a breakpoint';
  * costly.
  */
 const maxTabsWithRequestedLinks = 32;
-/** How long a node stays paused for a reported hit that the document does not record, in real ms. */
-const provisionalPauseMs = 5_000;
 
 export type DataPlaneDependencies = RoomServices & {
   /** Starts this tab's node worker. Null if the page only observes. */
@@ -215,13 +214,14 @@ export class DataPlane {
 
   /**
    * Pauses this tab's node until the document records a reported hit. The report may never reach a signer, and
-   * the room would then not show the pause. The pause therefore expires, and a repeated report does not renew it.
+   * the room would then not show the pause. The pause therefore expires once a version that records the hit would have
+   * arrived, and a repeated report does not renew it.
    */
   #pauseProvisionally(report: string): void {
     if (this.#followedReports.has(report)) return;
     this.#followedReports.add(report);
     this.nodeHandle?.settings.pause();
-    this.#cancelResume ??= this.#context.scheduler.after(provisionalPauseMs, () => {
+    this.#cancelResume ??= this.#context.scheduler.after(propagationMs, () => {
       this.#cancelResume = null;
       this.#configureNode();
     });

@@ -5,7 +5,7 @@ import { rejectionNoticeRateLimits } from '../rejections.js';
 import type { AnyVersion, Signed, VersionHolder } from './version.js';
 
 /** The longest time that a document version is assumed to take to reach every tab, in real ms. */
-const propagationMs = 5_000;
+export const propagationMs = 5_000;
 /** Maximum number of peers whose newest version is tracked. The least recently active peer is evicted first. */
 const maxTrackedPeers = 256;
 

@@ -7,21 +7,14 @@ import { listSigners } from '../../state/changes/permissions.js';
 import { listGroupNodes } from '../../state/document/spares.js';
 import type { DoneCallback } from '../../state/done-callback.js';
 import type { RoomDocuments } from '../../state/replication/room-documents.js';
-import type { Tunnels } from '../tunnels/tunnels.js';
-import { ExtraLinkSelector, type RoomTopology } from './room-topology.js';
+import { maxFailures, type Tunnels, tunnelTiming } from '../tunnels/tunnels.js';
+import { ExtraLinkSelector, linkTimeoutMs, type RoomTopology } from './room-topology.js';
 
 /**
  * In rooms with more than `fromTabs` tabs, a tab keeps only this many links to former neighbours. Neighbours change
  * so quickly while a large class joins that those links would otherwise pile up.
  */
 const lingerLimit = { fromTabs: 20, links: 2 } as const;
-/** How long to wait for an on-demand link to come up, in real ms. */
-const linkTimeoutMs = 10_000;
-/**
- * How long to wait for a tunnel (a connection forwarded through other tabs) to open, in real ms. It allows
- * time to fall back to a direct link if the tunnel fails.
- */
-const tunnelTimeoutMs = 25_000;
 const minLingerMs = 250;
 
 export type RoomLinksDependencies = {
@@ -204,8 +197,9 @@ export class RoomLinks {
       done(error);
     };
     waiting.set(go, { allowsTunnel });
-    const timeoutMs =
-      allowsTunnel && this.#context.reachability.isLargeRoom ? tunnelTimeoutMs : linkTimeoutMs;
+    // A tunnel that keeps failing is replaced by a link, which then needs its own time to open.
+    const tunnelTries = allowsTunnel && this.#context.reachability.isLargeRoom ? maxFailures : 0;
+    const timeoutMs = tunnelTries * tunnelTiming.maxBackoffMs + linkTimeoutMs;
     const cancel = this.#context.scheduler.after(timeoutMs, () =>
       go(new QuorateError('unreachable', `Could not link to ${node}. If its tab is closed, open it again.`)),
     );

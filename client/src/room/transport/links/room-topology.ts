@@ -8,11 +8,9 @@ import type { LazyOverlay } from '../control-plane/lazy-overlay.js';
  * size. This avoids switching repeatedly near the limit.
  */
 const fullMeshHysteresis = 3 / 4;
-/**
- * How long a tab may have too few connections before it opens extra ones, in real ms. An extra connection
- * gets the same time to open.
- */
-const extraLinkGraceMs = 10_000;
+/** How long a requested link may take to open, in real ms. */
+export const linkTimeoutMs = 10_000;
+/** A tab with too few links waits for the requested ones before it opens extra ones, and longer in a larger room. */
 const extraLinkGraceMsPerTab = 1_000;
 /** How long a tab must have enough other links before it releases its extra ones, in real ms. */
 const releaseExtraLinksAfterMs = 30_000;
@@ -110,7 +108,7 @@ export class ExtraLinkSelector {
   /** Returns the tabs to link to in addition to the overlay's neighbours. */
   choose(seen: TabConnectivitySnapshot): ReadonlySet<NodeId> {
     const { present, linked, countOf, nowMs } = seen;
-    const waitMs = Math.max(extraLinkGraceMs, extraLinkGraceMsPerTab * present.size);
+    const waitMs = Math.max(linkTimeoutMs, extraLinkGraceMsPerTab * present.size);
     const isEnough = linked.size >= Math.min(minLinksPerTab, present.size);
     this.#held = new Set([...this.#held].filter((node) => present.has(node)));
     const others = [...linked].filter((node) => !this.#held.has(node));

@@ -21,18 +21,13 @@ import { TunnelRouter, type TunnelRouterDependencies } from './tunnel-router.js'
 
 /**
  * Timing options for tunnels. Pings are rare, because a voter has a tunnel to every client. Retries are
- * quick, because each one tries a new route.
+ * quick, because each one tries a new route. A requested tunnel fails once in every `maxBackoffMs` that it is down.
  */
-const timing = { setUpTimeoutMs: 4_000, maxBackoffMs: 1_500, pingIntervalMs: 30_000 } as const;
-/**
- * Interval between checks of the requested tunnels, in real ms. A tunnel that is down at a check counts as
- * having failed once.
- */
-const checkIntervalMs = 1_500;
+export const tunnelTiming = { setUpTimeoutMs: 4_000, maxBackoffMs: 1_500, pingIntervalMs: 30_000 } as const;
 /** A tunnel is opened again after this many acknowledgement timeouts in a row, since its peer may have reloaded. */
 const maxTimeouts = 4;
 /** Number of tunnel failures after which this tab also requests a direct link to the peer. */
-const maxFailures = 10;
+export const maxFailures = 10;
 /**
  * How much a tunnel failure counts towards `maxFailures` while the peer's device seems to be asleep. A high
  * weight would make every tab open a direct link to a voter when it wakes up. The weight is not zero, because
@@ -124,7 +119,9 @@ export class Tunnels {
       keyOf: (peer: NodeId) => roster.get(peer)?.tunnelKey,
     };
     const getSlowdown = (): number => this.#context.reachability.slowdown;
-    createTunnelMesh({ packets, timing, signalKeys, getSlowdown }, (mesh) => this.#attach(mesh));
+    createTunnelMesh({ packets, timing: tunnelTiming, signalKeys, getSlowdown }, (mesh) =>
+      this.#attach(mesh),
+    );
     this.#scheduleCheck();
   }
 
@@ -177,7 +174,10 @@ export class Tunnels {
 
   /** Returns true if the peer seems asleep, or its tunnel has recently been down for longer than a set-up may take. */
   hasFailed(peer: NodeId): boolean {
-    return this.#seemsAsleep(peer) || this.#countFailures(peer) * checkIntervalMs > timing.setUpTimeoutMs;
+    return (
+      this.#seemsAsleep(peer) ||
+      this.#countFailures(peer) * tunnelTiming.maxBackoffMs > tunnelTiming.setUpTimeoutMs
+    );
   }
 
   /**
@@ -272,7 +272,7 @@ export class Tunnels {
   /** Periodically closes the tunnels to absent tabs, and requests links in place of those that keep failing. */
   #scheduleCheck(): void {
     const { scheduler, mesh, reachability } = this.#context;
-    scheduler.after(checkIntervalMs * reachability.slowdown, () => {
+    scheduler.after(tunnelTiming.maxBackoffMs * reachability.slowdown, () => {
       if (this.#state === 'closed') return;
       for (const peer of [...this.#open.keys()])
         if (!reachability.isPresent(peer)) this.#tunnelMesh?.drop(peer, 'lost');
