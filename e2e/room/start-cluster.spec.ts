@@ -198,6 +198,44 @@ test('four friends change the protocol and admit a fifth without the founder, an
   await expectVoters(sam, ['Ada', 'Jun', 'Kim', 'Lea', 'Minji', 'Sam']);
 });
 
+test('the founder’s Leave warns while paused, and then hands the log to a friend, who keeps the leader when the founder returns', async ({
+  page: ada,
+  context,
+  server,
+}) => {
+  await startCluster(ada, server.url);
+  await commit(ada, 'pizza', 'Iris');
+  const address = ada.url();
+  const link = `${server.url}/?room=${await (await waitForJoin(ada)).code()}`;
+  const { page: jun } = await openTab(context, `${link}&name=Jun`);
+  const waitForVote = async (page: Page) => {
+    const node = await page.evaluate(() => window.quorate.nodeId());
+    await jun.waitForFunction((id) => window.quorate.status().voters.includes(id), node);
+  };
+  await waitForVote(jun);
+
+  await press(jun, 'Pause');
+  await ada.locator('.top-bar summary').last().click();
+  await press(ada, 'Leave');
+  await expect(ada.getByRole('dialog')).toContainText(/paused.*lose every command/, patiently);
+  await press(jun, 'Resume');
+  await expect(ada.getByRole('button', { name: 'Start a cluster' })).toBeVisible(patiently);
+  await expect(getNodeRows(jun)).toHaveCount(4, patiently);
+  await expect(getLog(jun, 'Jun')).toContainText('pizza');
+
+  await jun.evaluate(() => window.quorate.speed.set(1 / 2));
+  const readLeadership = () =>
+    jun.evaluate(() => {
+      const { run, leader, epoch } = window.quorate.status();
+      return { run, leader, epoch };
+    });
+  const before = await readLeadership();
+  await ada.goto(address);
+  await waitForJoin(ada);
+  await waitForVote(ada);
+  expect(await readLeadership()).toEqual(before);
+});
+
 test('a friend replaces a spare, and changes the protocol, admits another and starts a lab without the founder', async ({
   page: ada,
   context,

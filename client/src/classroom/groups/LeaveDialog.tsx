@@ -52,7 +52,6 @@ export function LeaveDialog() {
   const leaveNow: Action = {
     ...leaveRoom,
     label: () => text.now,
-    kind: () => (obstacle === null ? 'plain' : 'main'),
     perform: (_, key) => {
       handOver.current?.abort();
       return leaveRoom.perform(stores, key);

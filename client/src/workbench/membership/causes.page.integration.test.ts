@@ -64,7 +64,7 @@ test.each([
 );
 
 test('names a friend who is handing over, and then says that the log was kept', async () => {
-  const { room, find, read, pass } = await openTable(4);
+  const { room, find, stores, read, pass } = await openTable(4);
   await pass(3_000);
   const handingOver = find('Di').quorate.groups.handOver();
   await pass(500);
@@ -76,6 +76,8 @@ test('names a friend who is handing over, and then says that the log was kept', 
   find('Di').close();
   await pass(500);
   expect(read()).toMatch(/^Di has left\. .*no command is lost\.$/);
+  await pass(2_000);
+  expect(stores.roster.nameOf(find('Di').id)).toBe('Di');
 });
 
 test('a change of protocol is reported while it waits for a spare', async () => {

@@ -36,7 +36,7 @@ export const membership: typeof membershipText.value = {
     finishing: '거의 끝났습니다. 남은 노드들이 역할을 이어받는 중입니다.',
     obstacles: {
       unsupported: '이 프로토콜은 구성이 고정이라 다른 노드가 내 노드를 대신할 수 없습니다.',
-      stopped: '클러스터가 일시 정지되어 있어 구성을 바꿀 수 없습니다.',
+      stopped: '클러스터가 일시정지되어 있어 구성을 바꿀 수 없습니다.',
       unreachable: '서로 연결된 노드가 정족수에 못 미쳐 구성을 바꿀 수 없습니다.',
     },
     keepsLog:

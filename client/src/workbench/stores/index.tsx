@@ -37,7 +37,7 @@ export function createStores(
   reducers: ReadonlySignal<TraceReducers | null> = loadedReducers,
 ): Stores {
   const viewStore = new ViewStore(cluster, reducers);
-  const roster = new Roster(cluster, viewStore);
+  const roster = new Roster(cluster, viewStore, room);
   const commands = new CommandStore(cluster, room, viewStore, roster);
   const navigation = new NavigationStore(cluster, room);
   const selection = new SelectionStore(cluster, room);

@@ -3,8 +3,10 @@ import { isNodeUp } from '../../api/availability.js';
 import type { NodeInfo } from '../../api/types.js';
 import { type Cluster, getProtocolKind } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../cluster/state/membership/tabs.js';
+import type { RoomSignals } from '../../room/index.js';
 import { abbreviateNames } from '../../ui/abbreviate.js';
 import { commonText } from '../../ui/text/common.text.js';
+import { getTabs } from './room.js';
 import type { ViewStore } from './view-store.js';
 
 /** A simulated node's id is short enough to serve as its name, whereas a tab's is a hash. */
@@ -17,11 +19,13 @@ export class Roster {
   readonly #cluster: Cluster;
   readonly #names: ReadonlySignal<ReadonlyMap<string, string>>;
 
-  constructor(cluster: Cluster, viewStore: ViewStore) {
+  constructor(cluster: Cluster, viewStore: ViewStore, room: RoomSignals | null = null) {
     this.#cluster = cluster;
     this.#names = computed(() => {
       const short = abbreviateNames(this.tabs.map(tabName));
-      return new Map(this.tabs.map(({ id }, i) => [id, short[i] ?? '']));
+      // The narration still names a member who has left, and is no longer one of the cluster's tabs.
+      const former = getTabs(room).map(({ id, name }) => [id, name] as const);
+      return new Map([...former, ...this.tabs.map(({ id }, i) => [id, short[i] ?? ''] as const)]);
     });
     this.nodes = computed(() => {
       const { voters, incoming, learners, newcomers } = cluster.status.value;
