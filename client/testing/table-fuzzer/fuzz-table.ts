@@ -1,6 +1,7 @@
 import { assert } from '@quorate/protocols/core';
 import { findManifest, getFreeClusterOptions } from '@quorate/protocols/manifest';
 import { onTestFinished } from 'vitest';
+import { QuorateError } from '../../src/api/error.js';
 import { maxGroupMembers } from '../../src/api/seating.js';
 import type { GroupActivity } from '../../src/api/types.js';
 import { yieldToEventLoop } from '../../src/browser/event-loop.js';
@@ -56,6 +57,9 @@ class Evening {
   readonly #offline = new Map<VirtualTab, number>();
   /** When each phone last came back. */
   readonly #backAtMs = new Map<VirtualTab, number>();
+  /** The people who are handing over. They count as away, so that they have no accident. */
+  readonly #leavers = new Set<VirtualTab>();
+  #accidentEndsAtMs = 0;
   #writes = 0;
 
   constructor(table: Table) {
@@ -69,7 +73,7 @@ class Evening {
     const { room } = table;
     const { groups, speed, members } = room.host.quorate;
     for (const { id } of room.teachers.slice(1)) await room.waitFor(members.appoint(id));
-    await room.waitFor(speed.set(table.pick([1 / 10, 1 / 40])));
+    await room.waitFor(speed.set(table.pick([1 / 4, 1 / 10, 1 / 10, 1 / 40, 1 / 40])));
     await room.waitFor(groups.split(maxGroupMembers, { includesHost: room.teacher === undefined }));
     await room.waitFor(groups.start(this.#chooseFreeActivity('raft')));
     await this.pass(table.pick([500, 5_000]));
@@ -83,7 +87,7 @@ class Evening {
       if (table.pages.length > 0) this.#players.play();
       await table.turn();
       this.#answerSeatQuestions();
-      this.#ledger.checkPages();
+      this.#ledger.checkPages(this.#offline);
     }
     await yieldToEventLoop();
   }
@@ -110,6 +114,8 @@ class Evening {
       this.#join,
       this.#joinTogether,
       this.#leave,
+      this.#handOver,
+      this.#handOverTogether,
       this.#continueWithout,
       this.#takeBreak,
     ];
@@ -137,8 +143,34 @@ class Evening {
     const problems = new Set(this.#ledger.listProblems());
     if (problems.size > 0) table.fail([...problems].join('; '));
     else await this.#checkStore(table.pick(room.students));
+    await this.#checkReturn(table.pick(room.students));
     await this.#checkWithoutOne();
     await table.turn();
+  }
+
+  /** At a quiet Raft table, anyone can hand over and come back. Only a leader's departure costs a term. */
+  async #checkReturn(tab: VirtualTab): Promise<void> {
+    const table = this.#table;
+    const { students, latecomers } = table.room;
+    const friend = students.find((each) => each !== tab);
+    const isFree = tab.room.document?.groupWork?.assignment?.activity.kind === 'protocol';
+    if (friend === undefined || !isFree || tab.room.run?.protocol !== 'raft') return;
+    const { run, leader, epoch } = friend.quorate.status();
+    const expected = epoch + Number(table.room.findOwner(leader ?? '') === tab);
+    this.#pressLeave(tab);
+    while (table.away.size > 0) await this.pass(turnMs);
+    if (students.includes(tab)) return table.fail(`${tab.name} cannot hand over`);
+    latecomers.unshift(...latecomers.splice(latecomers.indexOf(tab), 1));
+    await table.room.waitFor(friend.quorate.speed.set(1 / 2));
+    this.#join();
+    for (let ms = 0; ms < joinMs && this.#ledger.listProblems().length > 0; ms += turnMs)
+      await this.pass(turnMs);
+    const after = friend.quorate.status();
+    if (after.run !== run || !after.voters.includes(tab.id) || after.epoch !== expected)
+      table.fail(
+        `${tab.name} has left and returned, and the term went from ${epoch} to ${after.epoch} in ${after.run}`,
+      );
+    await table.room.waitFor(friend.quorate.speed.set(1 / 10));
   }
 
   /** Nobody is indispensable: after one of three or more people has gone home, a latecomer still gets a vote. */
@@ -180,6 +212,7 @@ class Evening {
     const table = this.#table;
     table.note(`${tab.name} ${event} for ${ms} ms`);
     table.away.add(tab);
+    this.#accidentEndsAtMs = Math.max(this.#accidentEndsAtMs, table.nowMs + ms);
     table.room.clock.after(ms, () => {
       table.away.delete(tab);
       this.#backAtMs.set(tab, table.nowMs);
@@ -255,24 +288,67 @@ class Evening {
     tab.setClockOffset(offsetMs);
   }
 
-  /** Someone must see the goodbye, or the others rightly keep a crashed voter. */
+  /** Leaves without handing over. Someone must see the goodbye, or the others rightly keep a crashed voter. */
   #leave(tab: VirtualTab): void {
-    const table = this.#table;
-    const { students, latecomers, clock } = table.room;
-    if (!students.includes(tab) || !this.#hasCompany(tab) || table.away.size > 0) return;
-    this.#ledger.departures += 1;
+    const { room, away } = this.#table;
+    if (!room.students.includes(tab) || !this.#hasCompany(tab) || away.size > 0) return;
+    this.#ledger.recordDeparture(tab);
+    this.#sayGoodbye(tab);
+  }
+
+  #sayGoodbye(tab: VirtualTab): void {
+    const { students, latecomers, clock } = this.#table.room;
     students.splice(students.indexOf(tab), 1);
     tab.room.leave();
     this.#keepAway(tab, 'leaves', 2_000, () => latecomers.push(tab));
     clock.after(500, () => tab.kill());
   }
 
+  #handOver(tab: VirtualTab): void {
+    if (this.#table.room.students.includes(tab)) this.#pressLeave(tab);
+  }
+
+  #handOverTogether(tab: VirtualTab): void {
+    const { room, away } = this.#table;
+    const other = room.students.find((each) => each !== tab && each.isOpen && !away.has(each));
+    this.#handOver(tab);
+    if (other !== undefined) this.#handOver(other);
+  }
+
+  /** Hands over and then leaves. The person stays if that is refused, or if an accident makes it take too long. */
+  #pressLeave(tab: VirtualTab): void {
+    const table = this.#table;
+    const { room, away } = table;
+    const patience = new AbortController();
+    const cancelTimeout = room.clock.after(joinMs, () => {
+      if (table.nowMs - this.#accidentEndsAtMs > joinMs) table.fail(`${tab.name}’s hand-over does not end`);
+      patience.abort(new QuorateError('timeout', 'The hand-over took too long.'));
+    });
+    table.note(`${tab.name} hands over`);
+    away.add(tab);
+    this.#leavers.add(tab);
+    table.act(async () => {
+      try {
+        await tab.quorate.groups.handOver(patience.signal);
+      } finally {
+        cancelTimeout();
+        away.delete(tab);
+        this.#leavers.delete(tab);
+      }
+      const isWitness = (each: VirtualTab): boolean =>
+        each !== tab && each.isOpen && !away.has(each) && tab.room.reachability.peers.has(each.id);
+      if (!room.students.some(isWitness)) return patience.abort();
+      this.#ledger.checkHandOver(tab);
+      this.#sayGoodbye(tab);
+    });
+  }
+
   #continueWithout(tab: VirtualTab): void {
     const table = this.#table;
-    const absent = table.room.students.find((each) => table.away.has(each));
+    const absent = table.room.students.find((each) => table.away.has(each) && !this.#leavers.has(each));
     if (absent === undefined) return;
     table.note(`${tab.name} continues without ${absent.name}`);
-    this.#ledger.departures += 1;
+    this.#ledger.recordDeparture(absent);
     table.act(() => tab.quorate.groups.continueWithout(absent.id));
   }
 

@@ -18,10 +18,12 @@ const getSerial = ({ room }: VirtualTab) => room.document?.groupWork?.assignment
 
 /** Records what the people at a table have been promised, and checks their pages against it. */
 export class Ledger {
-  /** The number of times that someone has left or has been continued without. */
-  departures = 0;
   readonly #table: Table;
   readonly #commits: Commit[] = [];
+  /** The nodes that have left without handing over, or that a group has continued without. */
+  readonly #departed = new Set<string>();
+  /** The latest campaign of each server whose removal is committed, by run and node. It is 0 if there was none. */
+  readonly #removed = new Map<string, number>();
   readonly #answers: Acknowledged[] = [];
   /** The latest change of the protocol or the activity. */
   #choice: Acknowledged | null = null;
@@ -39,6 +41,19 @@ export class Ledger {
 
   recordCommit(commit: Commit): void {
     this.#commits.push(commit);
+  }
+
+  recordDeparture({ id, spares }: VirtualTab): void {
+    for (const node of [{ id }, ...spares.values()]) this.#departed.add(node.id);
+  }
+
+  /** Checks that a Raft cluster no longer depends on a person who has handed over. */
+  checkHandOver({ id, name, spares, room, quorate }: VirtualTab): void {
+    const { protocol, voters, incoming, leader } = quorate.status();
+    if (protocol !== 'raft' || room.document?.groupWork?.assignment?.activity.kind !== 'protocol') return;
+    const own = [{ id }, ...spares.values()].map((node) => node.id);
+    if ([...voters, ...incoming, leader ?? ''].some((node) => own.includes(node)))
+      this.#table.fail(`${name} still votes or leads after handing over`);
   }
 
   recordAnswer(author: VirtualTab, question: string): void {
@@ -62,7 +77,7 @@ export class Ledger {
   }
 
   /** Checks what must hold at all times. Call it in every turn. */
-  checkPages(): void {
+  checkPages(offline: ReadonlyMap<VirtualTab, number>): void {
     const table = this.#table;
     for (const tab of table.room.openTabs) {
       const { document, run } = tab.room;
@@ -72,14 +87,38 @@ export class Ledger {
       if (run !== null) this.#runs.set(tab, { id: run.id, serial });
       const previous = document?.runs.at(-2);
       const isReplaced = previous?.protocol === 'raft' && previous.id === before?.id && run?.turnover;
-      if (isReplaced && this.departures === 0 && this.#commits.some((commit) => commit.run === previous.id))
-        table.fail(`an arrival has erased the log of ${previous.id}`);
+      if (isReplaced && !previous.servers.some((node) => this.#departed.has(node)))
+        table.fail(`an arrival or a hand-over has erased the log of ${previous.id}`);
+      this.#checkRemovedServer(tab, offline.has(tab));
       if (document?.groupWork?.assignment?.activity.kind !== 'lab' || document.group === undefined) continue;
       const { round = 1, solved = [] } = document.group.lab ?? {};
       const page = `${tab.id} ${serial}`;
       if (round < (this.#rounds.get(page) ?? 1)) table.fail(`${tab.name} has gone back to round ${round}`);
       this.#rounds.set(page, round);
       for (const each of solved) this.#solved.add(each);
+    }
+  }
+
+  /**
+   * Checks that a removed server starts no election before it is a voter again, because its term would depose the leader.
+   * One that has lost its Wi-Fi cannot know of its removal.
+   */
+  #checkRemovedServer(tab: VirtualTab, isOffline: boolean): void {
+    const { room } = this.#table;
+    const { run, nodes, voters, incoming } = tab.quorate.status();
+    const own = getOwn(nodes, tab.id)?.observation;
+    const key = `${run} ${tab.id}`;
+    const campaign = own?.role === 'candidate' ? own.epoch : 0;
+    const before = this.#removed.get(key);
+    const isAdded = tab.room.run?.returned?.some(({ node }) => node === tab.id) === true;
+    const isRetired = room.openTabs.some(
+      ({ room: page }) => page.run?.id === run && page.run?.retired.includes(tab.id),
+    );
+    if (!isRetired && isAdded && [...voters, ...incoming].includes(tab.id)) this.#removed.delete(key);
+    else if (isRetired || before !== undefined) {
+      this.#removed.set(key, campaign);
+      if (before !== undefined && campaign > before && !isOffline)
+        this.#table.fail(`${tab.name} campaigns after being removed`);
     }
   }
 
