@@ -234,3 +234,17 @@ describe.each([1, 1 / 10])('at speed %d, a removed node that returns keeps the l
     room.advanceUntil(() => bo.quorate.status().role === 'candidate');
   });
 });
+
+test('at the usual speed, a node that was removed while it had no Wi-Fi keeps the leader', async () => {
+  const { room, ada, bo, expectVoters } = await openUsedTable(4);
+  await room.waitFor(ada.quorate.speed.set(1 / 40));
+  room.advance(3_000);
+  const before = readLeadership(ada);
+  room.disconnect(bo, 60_000);
+  room.advance(25_000);
+  await room.waitFor(ada.quorate.groups.continueWithout(bo.id));
+  room.advance(35_000);
+  expect(ada.room.run?.retired).toEqual([bo.id]);
+  expectVoters('Ada', 'Bo', 'Cy', 'Di');
+  expect(readLeadership(ada)).toEqual(before);
+});

@@ -107,12 +107,16 @@ export class GroupSync {
 
   /**
    * True if a free cluster may have changed its voters without this tab, which has no other node's version and does not
-   * know them all to be absent. A page that has just opened or woken is in this state.
+   * know them all to be absent. A page that has just opened or woken, or is offline, is in this state.
    */
   get mayBeOutdated(): boolean {
-    const { self, document, reachability } = this.#context;
+    const { self, document, mesh, roster, reachability } = this.#context;
     if (document.version?.document.groupWork?.assignment?.activity.kind !== 'protocol') return false;
-    if ([...this.#contacts.values()].includes(true)) return false;
+    // A locked phone changes nothing, but any other silence may be this tab's own outage.
+    const isCurrent = (node: NodeId): boolean =>
+      isWorkingLinkState(mesh.links().get(node)?.state) ||
+      roster.get(findSpare(document.version?.document, node)?.holder ?? node)?.hidden === true;
+    if ([...this.#contacts].some(([node, hasVersion]) => hasVersion && isCurrent(node))) return false;
     return this.#nodes.some(
       (node) => node !== self && (!reachability.hasMemberList || reachability.isPresent(node)),
     );
