@@ -53,7 +53,7 @@ describe('under Raft', () => {
     const { room, ada, bo } = await openTable(1);
     const { run } = ada.quorate.status();
     await room.waitFor(ada.quorate.speed.set(1 / 40));
-    room.advance(5_000);
+    room.advanceUntil(() => ada.quorate.status().leader !== null);
     bo.open();
     room.advanceUntil(() => ada.quorate.status().voters.includes(bo.id), 12_000);
     expect(ada.quorate.status().run).toBe(run);
