@@ -134,3 +134,19 @@ test('a group that the teacher has opened cannot act on the teacher’s node, or
   sim.advance(1_000);
   expect([sim.host, ada].map(({ room }) => room.nodeHandle?.alive)).toEqual([true, true]);
 });
+
+test('a group that reuses the id of another group’s run does not change what the teacher sees of that run', async () => {
+  const { sim, teacher, ada, eve } = await startClass();
+  sim.host.room.trace.setScope('run');
+  const run = { ...(eve.room.run ?? expect.fail('no run')), id: ada.room.run?.id ?? '' };
+  await sim.waitFor(changeRoomDocument(eve.room, { kind: 'start', run, replaces: true }));
+  await sim.advanceWithPromises(2_000);
+  await sim.waitFor(ada.quorate.submit({ op: 'put', path: '/lunch', value: 'pizza' }));
+  for (const group of [2, 1]) {
+    teacher.groups.show(group);
+    await sim.advanceWithPromises(4_000);
+  }
+  const { leader, voters, commitIndex } = ada.quorate.status();
+  expect(teacher.status()).toMatchObject({ leader, voters, commitIndex });
+  expect(teacher.trace().filter((event) => event.node === eve.id && event.run === run.id)).toEqual([]);
+});

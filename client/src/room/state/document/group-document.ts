@@ -22,6 +22,7 @@ import {
   selectResults,
 } from './member-record.js';
 import { getPollQuestion, isPollAcceptingAnswers } from './poll.js';
+import { getRunIdPrefix } from './run-id.js';
 import { parsePart, type SignedBody, type Signer } from './signed.js';
 
 /** Identifies a group's document: the serial number of the assignment, and the group's number and generation. */
@@ -187,7 +188,9 @@ export function combineDocuments(
 ): RoomDocument {
   const { number, version, changes, speed, poll } = group;
   const members = room.groupWork?.groups.find((each) => each.number === number)?.members ?? [];
-  const runs = group.runs.map((run) => withAssignedProgram(run, room.groupWork?.assignment?.activity));
+  const runs = group.runs
+    .filter(({ id }) => id.startsWith(getRunIdPrefix(number)))
+    .map((run) => withAssignedProgram(run, room.groupWork?.assignment?.activity));
   const lesson = resolveLessonProgress(group.lesson, room.groupWork?.assignment);
   const lab = resolveLabProgress(room, group, records);
   // The teacher's move to an earlier step opens its question again.

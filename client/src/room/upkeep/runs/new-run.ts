@@ -4,6 +4,7 @@ import { checkProtocolOptions, requireProtocol } from '../../../api/validation.j
 import type { Room } from '../../room.js';
 import { requireGroup } from '../../state/changes/activity-checks.js';
 import type { RoomDocument, RunEntry } from '../../state/document/document.js';
+import { getRunIdPrefix } from '../../state/document/run-id.js';
 import { countSpares } from '../../state/document/spares.js';
 import { catchQuorateError, type DoneCallback } from '../../state/done-callback.js';
 import { listLinkedSpares, requestSpares } from '../spares/request-spares.js';
@@ -11,7 +12,8 @@ import { chooseHolder, listExcluded, listPeople } from './table-voters.js';
 
 function generateRunId({ document, page }: Room, protocol: string): string {
   const suffix = Math.floor(page.random() * 2 ** 32).toString(36);
-  return `${protocol}-${(document?.version ?? 0) + 1}-${suffix}`;
+  const prefix = document?.group ? getRunIdPrefix(document.group.number) : '';
+  return `${prefix}${protocol}-${(document?.version ?? 0) + 1}-${suffix}`;
 }
 
 /** What a group's new run differs in from the assigned activity. */
