@@ -134,6 +134,14 @@ describe('in a class, the name of an absent member', () => {
     expect(listUnnamed(latecomer)).toEqual([]);
   });
 
+  test('reaches a latecomer who is choosing a group', async () => {
+    const { sim, table, latecomer } = await startClass();
+    const knows = ({ room }: VirtualTab, { id }: VirtualTab) => room.info().tabs.some((tab) => tab.id === id);
+    sim.tab(2).close();
+    latecomer.open();
+    sim.advanceUntil(() => table.every((member) => knows(latecomer, member)), 3_000);
+  });
+
   test('reaches tablemates who have never been linked to that member', async () => {
     const { sim, table, latecomer } = await startClass();
     latecomer.open();

@@ -135,14 +135,17 @@ function requestMissingRecords(room: Room): void {
   follow();
 }
 
-function listMissingRecords({ document, reachability, admission }: Room): NodeId[] {
+function listMissingRecords({ document, reachability, admission, isSigner, nodeHandle }: Room): NodeId[] {
   const work = document?.groupWork;
-  // A study group's newcomer needs the members' names before it has a seat, because one may be its own.
-  const group = document?.group ?? (formsStudyGroup(work) ? work?.groups[0] : undefined);
-  if (document === null || group === undefined) return [];
+  if (!document || !work) return [];
+  const { group } = document;
+  // A newcomer needs the members' names before it has a seat, to choose a group or to recognise its own seat.
+  const isChoosing = formsStudyGroup(work) || (work.assignment !== null && !isSigner && nodeHandle !== null);
+  if (group === undefined && !isChoosing) return [];
+  const members = group?.members ?? work.groups.flatMap((each) => each.members);
   // A friend who has left is still a co-host, and appears in the list of members.
   const friends = formsStudyGroup(work) ? [document.host, ...admission.policy.coHostList.coHosts] : [];
-  return [...new Set([...group.members, ...friends, ...(document.runs.at(-1)?.servers ?? [])])]
+  return [...new Set([...members, ...friends, ...(document.runs.at(-1)?.servers ?? [])])]
     .filter((node) => !reachability.isKnown(node) && !document.removed.includes(node))
     .slice(0, maxRequestedRecords);
 }

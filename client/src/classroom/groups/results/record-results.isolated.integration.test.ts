@@ -103,7 +103,7 @@ test('a hidden page records unsuccessful runs without names, and keeps them thro
   await report(1, { attemptId: 1 });
   await report(1, { attemptId: 2, ...toResult(false) });
   await report(1, { attemptId: 3, ...toResult(true) });
-  await apply(sim.host.quorate.groups.start(lab));
+  await apply(sim.host.quorate.groups.start({ kind: 'lab', id: 'crash-raft' }));
   await apply(sim.host.quorate.groups.stop());
   expect(readRows('run')).toMatchObject([
     { run: 1, solved: false, outcome: 'Not finished' },
