@@ -183,6 +183,22 @@ export const offlinePresses: Scenarios = {
     expect(await get(friend)).toMatchObject({ value: 'tea' });
   },
 
+  'keeps an absent co-host’s run when the teacher returns after locking the room offline': async (seed) => {
+    const { room, put, get, wait } = await seatAtCluster(seed, 'class');
+    const [coHost, student] = [required(room.students[0]), required(room.students[1])];
+    room.disconnect(room.host, 60_000);
+    await wait(25_000);
+    await room.waitFor(coHost.quorate.stop());
+    const voters = room.students.slice(1).map(({ id }) => id);
+    await room.waitFor(coHost.quorate.start({ protocol: 'zab', voters }));
+    expect((await put(student, 'tea')).state).toBe('done');
+    coHost.close();
+    await room.waitFor(room.host.quorate.members.lock());
+    await wait(85_000);
+    expect(student.room.info()).toMatchObject({ locked: true, lastProtocol: 'zab' });
+    expect(await get(student)).toMatchObject({ value: 'tea' });
+  },
+
   'keeps a solved round when a phone that started the lab offline returns': async (seed) => {
     const { table, room, playUntil, wait, between, shuffleStudents } = await seatFriends(seed);
     const [unlucky, friend] = shuffleStudents();

@@ -58,6 +58,7 @@ class SignerFuzzer {
       else await this.#act();
       await this.sim.advanceWithPromises(nextInt(this.#random, 0, 1_000));
     }
+    if (this.#chance(0.7)) await this.#request(true);
     await this.#revoke();
     await this.#checkRevocation();
     await this.#checkActivity();
@@ -83,10 +84,15 @@ class SignerFuzzer {
     this.#log(`Eve ${this.#hostile.attack()}`);
   }
 
-  /** Makes the host or a correct co-host act, or causes an accident. Any such action may fail. */
-  async #act(): Promise<void> {
+  /** Makes the host or a correct co-host act, or causes an accident. */
+  #act(): Promise<void> {
+    if (this.#chance(0.8)) return this.#request(this.#chance(0.5));
+    return this.#pick([this.#reloadHost, this.#restartServer, this.#openSecondTab])();
+  }
+
+  /** Makes the host or a correct co-host request a change, which may fail. */
+  async #request(isEveOnlyWitness: boolean): Promise<void> {
     const { sim } = this;
-    if (this.#chance(0.2)) return this.#pick([this.#reloadHost, this.#restartServer, this.#openSecondTab])();
     const signers = this.#correctTabs.filter(({ room }) => room.isSigner);
     const actor = this.#pick(signers);
     const { members, groups, speed } = actor.quorate;
@@ -99,8 +105,7 @@ class SignerFuzzer {
       ['locks the room', () => members.lock()],
       ['unlocks the room', () => members.unlock()],
     ]);
-    // Eve is the only witness while the other phones are locked.
-    const asleep = this.#chance(0.6) ? this.#correctTabs.filter((tab) => tab !== actor) : [];
+    const asleep = isEveOnlyWitness ? this.#correctTabs.filter((tab) => tab !== actor) : [];
     this.#hostile.listen();
     this.#hostile.isWithholding = asleep.length > 0;
     for (const tab of asleep) tab.setHidden(true);

@@ -139,7 +139,7 @@ describe('a co-host who presents only a policy with the highest numbers', () => 
 
   test('makes another co-host’s lock fail instead of seeming to succeed', async () => {
     const sim = await openClass();
-    await expect(sim.waitFor(sim.tab(2).quorate.members.lock())).rejects.toThrow();
+    await expect(sim.waitFor(sim.tab(2).quorate.members.lock())).rejects.toMatchObject({ code: 'conflict' });
   });
 });
 

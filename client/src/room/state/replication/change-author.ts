@@ -45,7 +45,7 @@ type Dependencies<Version extends AnyVersion> = VersionHolder<Version> & {
   dateMs(): number;
   combine(version: Version): RoomDocumentVersion;
   /** Signs a version that outranks `base` and that other tabs will accept, or fails. */
-  sign(base: Version, next: NextVersion, by: NodeId, done: (version: Version | QuorateError) => void): void;
+  sign(base: Version, next: NextVersion, done: (version: Version | QuorateError) => void): void;
 };
 
 /** A signed version with one change. */
@@ -137,7 +137,7 @@ export class ChangeAuthor<Version extends AnyVersion> {
       each.by === self ? { ...each, count: number } : each,
     );
     const next = { ...applied, ...code, document: { ...applied.document, changes }, change, isWitnessed };
-    sign(base, next, by, (version) => {
+    sign(base, next, (version) => {
       if (current() !== base) return this.#attempt(code, request, done);
       if (version instanceof QuorateError) return done(version);
       const precondition = getPrecondition(whole.document, change);

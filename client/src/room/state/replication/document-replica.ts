@@ -22,12 +22,6 @@ const maxRejections = 32;
 const studentChangeLimits = { burst: 32, perSecond: 1 } as const;
 /** The rate limit on repeating changes that one signer has overwritten. It could otherwise make this tab flood its peers. */
 const repetitionLimits = { burst: 2 * maxOwnChanges, perSecond: 10 } as const;
-/**
- * Maximum size of a document that this tab publishes, in bytes. Other tabs reject one of about 1 MiB. A
- * student's limit is lower, so that the host can still revoke permissions or remove a tab.
- */
-const maxDocumentBytes = 768 * 1024;
-const maxDocumentBytesForStudents = 512 * 1024;
 
 export type DocumentReplicaOptions = {
   readonly loadChanges: ChangeLoader;
@@ -68,7 +62,6 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   readonly onLost = this.#lost.add;
   /** The group whose document this is, or null for the room's. */
   abstract readonly key: GroupKey | null;
-  protected readonly maxBytes: number = maxDocumentBytes;
   readonly #options: Required<DocumentReplicaOptions>;
   readonly #inbox: VersionInbox<Version>;
   readonly #author: ChangeAuthor<Version>;
@@ -98,6 +91,11 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       adoptedAtMs: () => this.#adoptedAtMs,
       decode: (from, signed) => this.decode(from, signed),
       verify: (received, done) => this.verify(received, options.verify, done),
+      findRestoration: (outranked, winner) => {
+        // This tab has abandoned any proposal of its own that it has not adopted.
+        const restoration = outranked.signer !== options.self && this.#findRestoration(outranked, winner);
+        return restoration ? () => this.#recover([restoration], outranked) : null;
+      },
       onRefused: (from, kind, message) => {
         this.note(kind, from, message);
         this.#rejected.emit(from, kind, message);
@@ -127,12 +125,12 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
    * `InvalidDocumentVersionError` if it is not acceptable.
    */
   protected abstract decode(from: NodeId, signed: Signed<Version>): Version | null;
-  /** Signs the version that follows `base`. Calls `done` with null if that fails. */
+  /** Signs the version that follows `base`. Calls `done` with null if the browser fails to sign it. */
   protected abstract sign(
     signer: Signer,
     base: Version,
     next: NextVersion,
-    done: (version: Version | null) => void,
+    done: (version: Version | QuorateError | null) => void,
   ): void;
 
   /** Returns a change that restores the effects of a replaced version's controls, regardless of their signers. */
@@ -201,19 +199,12 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     this.#options.changed.emit();
   }
 
-  #signAcceptable(
-    base: Version,
-    next: NextVersion,
-    by: NodeId,
-    done: (version: Version | QuorateError) => void,
-  ): void {
-    const { self, signer } = this.#options;
+  #signAcceptable(base: Version, next: NextVersion, done: (version: Version | QuorateError) => void): void {
+    const { signer } = this.#options;
     if (signer === null) return done(createPermissionDeniedError());
-    const maxBytes = Math.min(this.maxBytes, by === self ? Infinity : maxDocumentBytesForStudents);
     this.sign(signer, base, next, (version) => {
+      if (version instanceof QuorateError) return done(version);
       if (!version?.signed) return done(createSigningError());
-      if (version.signed.body.length > maxBytes)
-        return done(new QuorateError('too-large', 'The room document would be too large.'));
       if (this.compare(version, base) > 0) return done(version);
       const advice = 'The host must appoint another co-host, or start the groups again.';
       done(new QuorateError('not-allowed', `The document has run out of version numbers. ${advice}`));
@@ -236,12 +227,15 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       countChangesBySigner(replaced.document, self),
       countChangesBySigner(winner.document, self),
     );
-    const merge = this.findMerge(replaced, winner);
-    if (merge === null) return lost;
-    const precondition = this.getPrecondition(merge);
-    const restoration = { change: merge, by: self, precondition, isAutomatic: true, atMs: 0 };
-    const durable = lost.filter(({ change }) => change !== null && !isControl(change));
-    return [restoration, ...durable];
+    const restoration = this.#findRestoration(replaced, winner);
+    if (restoration === null) return lost;
+    return [restoration, ...lost.filter(({ change }) => change !== null && !isControl(change))];
+  }
+
+  #findRestoration(loser: Version, winner: Version): Omit<OwnChange, 'number'> | null {
+    const change = this.findMerge(loser, winner);
+    const by = this.#options.self;
+    return change && { change, by, precondition: this.getPrecondition(change), isAutomatic: true, atMs: 0 };
   }
 
   /** Makes each lost change again if it is durable or recent, and reports those that do not take effect. */

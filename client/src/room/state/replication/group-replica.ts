@@ -1,4 +1,5 @@
 import type { NodeId } from '@quorate/protocols/core';
+import { QuorateError } from '../../../api/error.js';
 import { inheritChanges } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
 import { isController } from '../changes/permissions.js';
@@ -45,7 +46,6 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   room: RoomDocumentVersion;
   /** The members without whom the group was continuing in the last activity that it played before this document. */
   readonly earlierAbsentees: readonly NodeId[];
-  protected override readonly maxBytes = maxGroupDocumentBytes;
   readonly #stored: StoredGroupDocument;
   readonly #records: MemberRecords;
   readonly #dateMs: () => number;
@@ -122,7 +122,7 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   protected override verify = verifyGroupSignature;
 
   protected override decode(_from: NodeId, signed: SignedBody): GroupDocumentVersion | null {
-    if (signed.body.length > this.maxBytes) throw new InvalidDocumentVersionError('it is too large');
+    if (signed.body.length > maxGroupDocumentBytes) throw new InvalidDocumentVersionError('it is too large');
     const version = decodeGroupVersion(signed);
     if (!isSameGroup(version.document, this.key) || version.document.host !== this.room.document.host)
       throw new InvalidDocumentVersionError('it belongs to another group');
@@ -139,7 +139,7 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
     signer: Signer,
     base: GroupDocumentVersion,
     next: NextVersion,
-    done: (version: GroupDocumentVersion | null) => void,
+    done: (version: GroupDocumentVersion | QuorateError | null) => void,
   ): void {
     const before = base.document;
     const authors = this.#toAuthors([...before.authors, base.signer, ...this.#requesters]);
@@ -149,7 +149,11 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
         : [];
     const latestResults = results.length > 0 ? results : before.latestResults;
     const header = { ...this.key, ...computeRank(before, next), authors, latestResults };
-    signGroupDocument(signer, header, next.document, (signed) => done(signed && decodeOwn(signed)));
+    signGroupDocument(signer, header, next.document, (signed) => {
+      if (signed === null || signed.body.length <= maxGroupDocumentBytes)
+        return done(signed && decodeOwn(signed));
+      done(new QuorateError('too-large', 'The group’s document would be too large.'));
+    });
   }
 }
 

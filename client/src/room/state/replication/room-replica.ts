@@ -1,5 +1,6 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { comparePolicies, type RoomPolicy } from '@quorate/runtime/wire';
+import { QuorateError } from '../../../api/error.js';
 import { changesAdmission } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
 import { listSigners } from '../changes/permissions.js';
@@ -57,7 +58,7 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
 
   /** Restores the activity if a version with fewer witnessed controls has won, as one with a new co-host list does. */
   protected override findMerge(
-    { document: replaced, coHostList }: RoomDocumentVersion,
+    { document: replaced, coHostList, signer }: RoomDocumentVersion,
     version: RoomDocumentVersion,
   ): DocumentChange | null {
     const { document } = version;
@@ -66,7 +67,7 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
     // A dismissed co-host may have written any part of the replaced version.
     const isDismissed = (id: NodeId) =>
       !signers.includes(id) && document.admission.formerCoHosts.includes(id);
-    if (coHostList.coHosts.some(isDismissed)) return null;
+    if (!signers.includes(signer) || coHostList.coHosts.some(isDismissed)) return null;
     const { witnessed, groupWork, runs, speed, poll, lesson } = replaced;
     return { kind: 'restoreActivity', activity: { witnessed, groupWork, runs, speed, poll, lesson } };
   }
@@ -84,16 +85,20 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
     signer: Signer,
     base: RoomDocumentVersion,
     { document, coHosts, signRoomDocument, change, isWitnessed }: NextVersion,
-    done: (version: RoomDocumentVersion | null) => void,
+    done: (version: RoomDocumentVersion | QuorateError | null) => void,
   ): void {
     // An appointment outranks other versions by its co-host list.
     const isRanked = isWitnessed && change.kind !== 'appoint';
     const witnessedStep = change.kind === 'reaffirm' ? change.kind : 'control';
     const step = changesAdmission(change) ? 'admission' : isRanked ? witnessedStep : null;
     const newest = this.#admission?.policy ?? base.policy;
-    signRoomDocument(signer, base, { document, coHosts, step }, newest, (version) =>
+    signRoomDocument(signer, base, { document, coHosts, step }, newest, (version) => {
+      if (!version || step !== 'admission' || comparePolicies(version.policy, newest) > 0)
+        return done(version);
       // The server would ignore these rules. Only a co-host can be outranked here.
-      done(version && step === 'admission' && comparePolicies(version.policy, newest) <= 0 ? null : version),
-    );
+      done(
+        new QuorateError('conflict', 'The room has newer rules than this tab. Try again, or ask the host.'),
+      );
+    });
   }
 }

@@ -12,6 +12,8 @@ const maxTrackedPeers = 256;
 type Dependencies<Version extends AnyVersion> = VersionHolder<Version> & {
   decode(from: NodeId, signed: Signed<Version>): Version | null;
   verify(version: Version, done: (isValid: boolean) => void): void;
+  /** Returns a function that restores what `winner` lacks of an outranked version, or null if nothing is missing. */
+  findRestoration(outranked: Version, winner: Version): (() => void) | null;
   onRefused(from: NodeId, kind: RejectedRoomUpdate['kind'], message: string): void;
   dateMs(): number;
   /** Returns when the current version was adopted, on the clock of `dateMs`. */
@@ -92,11 +94,11 @@ export class VersionInbox<Version extends AnyVersion> {
   }
 
   #check(from: NodeId, sender: Sender<Version>, offer: Offer<Version>, checked: () => void): void {
-    const { current, compare, verify, adopt } = this.#context;
+    const { current, compare, verify, adopt, findRestoration } = this.#context;
     const version = this.#decode(from, offer.signed);
     if (version === null) return checked();
     const held = current();
-    if (held !== null && compare(version, held) <= 0) {
+    if (held !== null && compare(version, held) <= 0 && findRestoration(version, held) === null) {
       this.#handleOlder(from, sender, version, held);
       return checked();
     }
@@ -108,6 +110,7 @@ export class VersionInbox<Version extends AnyVersion> {
         // A tab's first version is always broadcast, because its hello messages did not include one.
         if (latest === null || compare(version, latest) > 0)
           adopt(version, offer.mustBroadcast || latest === null);
+        else findRestoration(version, latest)?.();
       } finally {
         checked();
       }
