@@ -1,6 +1,12 @@
-import { emptyLogObservation } from '@quorate/protocols/core';
+import { emptyLogObservation, type Observation } from '@quorate/protocols/core';
 import { parseTraceEvent, type TraceEvent } from '@quorate/runtime/trace';
 import type { TabInfo } from '../src/api/types.js';
+import {
+  emptyNodeTable,
+  type KnownNode,
+  type NodeTable,
+  reduceOwnTrace,
+} from '../src/room/observation/nodes/node-table.js';
 
 /** Creates a `TabInfo` for tests. By default the tab is present, directly linked and visible. */
 export function fakeTabInfo(id: string, overrides: Partial<TabInfo> = {}): TabInfo {
@@ -37,4 +43,31 @@ export function createLargeEvent(run: string): TraceEvent {
   });
   if (read.kind !== 'event') throw new Error('The large event is invalid.');
   return read.event;
+}
+
+/** Returns a table in which each node is up, and has reported these fields of its state. */
+export function createNodeTable(states: {
+  readonly [node: string]: Partial<Observation>;
+}): NodeTable<KnownNode> {
+  const at = {
+    run: 'run',
+    instance: 'server',
+    incarnation: 1,
+    seq: 1,
+    count: 1,
+    clock: 1,
+    atMs: 0,
+    wallMs: 0,
+  };
+  const events = Object.entries(states).map(([node, fields]): TraceEvent => {
+    const observation = { ...emptyLogObservation, role: 'follower', detail: {}, ...fields };
+    return { ...at, node, type: 'state', observation, timers: {} };
+  });
+  return omitUnknown(reduceOwnTrace(emptyNodeTable, events));
+}
+
+export function omitUnknown(table: NodeTable): NodeTable<KnownNode> {
+  return new Map(
+    [...table].flatMap(([node, known]) => (known.kind === 'unknown' ? [] : [[node, known] as const])),
+  );
 }

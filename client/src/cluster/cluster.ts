@@ -44,6 +44,8 @@ export interface Cluster {
   readStatus(): ClusterStatus;
   /** Returns what this page knows about each node of a run, without any delay. It is empty unless that run is displayed. */
   readNodes(run: string | null): NodeTable;
+  /** Subscribes to changes of that table, if it can change without a trace event. Returns an unsubscribe function. */
+  onNodesChange?(listener: () => void): (() => void) | undefined;
   /** Returns the result of checking the displayed run's invariants, or null if nothing has been checked. */
   safety(): SafetyReport | null;
   /** Returns the trace events so far, skipping the first `since`. See `ClusterStatus.traceCursor`. */
@@ -140,6 +142,7 @@ export function withoutControl(cluster: Cluster): Cluster {
     readNodeClocks: () => cluster.readNodeClocks?.(),
     readStatus: () => cluster.readStatus(),
     readNodes: (run) => cluster.readNodes(run),
+    onNodesChange: (listener) => cluster.onNodesChange?.(listener),
     safety: () => cluster.safety(),
     trace: (since) => cluster.trace(since),
     onTrace: (listener) => cluster.onTrace(listener),

@@ -61,6 +61,10 @@ export class LiveCluster implements Cluster {
     return this.#room.followed?.nodes.read(run) ?? emptyNodeTable;
   }
 
+  onNodesChange(listener: () => void): () => void {
+    return this.#room.onNodesChange(listener);
+  }
+
   safety(): SafetyReport | null {
     const { run } = this.status.peek();
     return run === null ? null : this.#room.api.safety(run);

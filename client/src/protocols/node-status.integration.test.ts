@@ -7,9 +7,9 @@ import { isFull } from '@quorate/protocols/testing/suite.js';
 import { expect, test } from 'vitest';
 import { checkNarrationInSimulations } from '../../testing/narration/simulated.js';
 import { getNodeAppearance, type NodeAppearance } from '../cluster/state/membership/member.js';
-import { findLatestLedEpoch } from '../cluster/state/narration/current-state.js';
 import { applyEventsToViewState } from '../cluster/state/view-state/reduce.js';
 import { emptyViewState } from '../cluster/state/view-state/state.js';
+import { isDown } from '../room/observation/nodes/node-table.js';
 import { getProtocolView } from './registry.js';
 
 test.each(
@@ -28,15 +28,14 @@ test.each(
       const down = actual.flatMap(([id, state]) => (state === null ? id : []));
       const batch = { run: null, events, nowMs: when.atMs, down, hasSharedClock: true };
       view = applyEventsToViewState(getProtocolView(name).trace, view, batch);
-      const known = { tab: undefined, isCut: false, ledEpoch: findLatestLedEpoch(view.narration) };
-      for (const [id, node] of view.nodes) {
-        const look = getNodeAppearance({ ...known, node });
+      for (const id of view.nodes.keys()) {
+        const look = getNodeAppearance(view.narration.nodeTable, id, false);
         seen.add(look);
         if (!recent.some(({ nodes }) => isTrue(look, id, nodes.get(id) ?? null, ledEpoch)))
           expect.fail(`Seed ${seed}, ${when.atMs} ms: ${id} is wrongly shown as ${look}.`);
       }
-      for (const [id, { isUp }] of view.narration.members)
-        if (!isUp && !recent.some(({ nodes }) => nodes.get(id) === null))
+      for (const [id, known] of view.narration.nodeTable)
+        if (isDown(known) && !recent.some(({ nodes }) => nodes.get(id) === null))
           expect.fail(`Seed ${seed}, ${when.atMs} ms: ${id} is wrongly reported as crashed.`);
     });
   }

@@ -4,6 +4,7 @@ import type { ClusterStatus, NodeInfo } from '../api/types.js';
 import type { QuorumConfig } from '../cluster/state/membership/voters.js';
 import type { TraceRules } from '../cluster/state/trace-rules.js';
 import type { ViewState } from '../cluster/state/view-state/state.js';
+import type { KnownNode, NodeKnowledge } from '../room/observation/nodes/node-table.js';
 import type { ProtocolFigure } from './protocol-figure.js';
 import type { ProtocolText } from './protocol-text.js';
 
@@ -18,7 +19,7 @@ export type ProtocolView = {
   /** Describes the protocol's response to an episode's cause, or its outcome. Returns null if that is unknown. */
   readonly describeRun: (run: NarratedRun, episode: Episode) => Progress | null;
   /** Returns the tables of the Store panel. */
-  readonly listStored: (run: NarratedRun) => readonly StoredTable[];
+  readonly listStored: (run: DisplayedRun) => readonly StoredTable[];
 
   /** Counts a run's nodes by role if only some count towards a quorum. Returns null if all do. */
   readonly describeRoles?: (voters: readonly NodeId[], options: unknown) => string | null;
@@ -62,25 +63,24 @@ export type Progress = ExplainedSentence & {
   readonly countdown?: string;
 };
 
-/** The information about the displayed run from which a protocol builds its explanatory sentences. */
-export type NarratedRun = {
+/** A run from which sentences may be built. Every voter is in its table of nodes, and no node there is unknown. */
+export type NarratedRun = DisplayedRun<KnownNode>;
+
+/** The information about the run on screen. */
+export type DisplayedRun<Node extends NodeKnowledge = NodeKnowledge> = {
   readonly text: ProtocolText;
   /** The view state at the displayed time. */
-  readonly state: ViewState;
+  readonly state: ViewState<Node>;
   /** The displayed time, on this tab's clock. */
   readonly nowMs: number;
   readonly quorum: QuorumConfig;
-  /** The voters and the nodes' latest summaries. They describe the present, whichever time is displayed. */
-  readonly status: Pick<ClusterStatus, 'voters' | 'nodes' | 'options'>;
+  /** The voters and the options. They describe the present, whichever time is displayed. */
+  readonly status: Pick<ClusterStatus, 'voters' | 'options'>;
   readonly nameOf: (node: NodeId) => string;
   /** Returns a node's name with the markup that a sentence needs. */
   readonly name: (node: NodeId) => string;
   /** The node that sentences address as "you". */
   readonly self: NodeId | null;
-  /** Returns whether a node that was down at a cluster time, by default now, is not known to have crashed. */
-  readonly wasSilent: (node: NodeId, atMs?: number) => boolean;
-  /** True if a room's present is displayed, so that the summaries in `status` apply to it. */
-  readonly isLive?: boolean;
   readonly tabOf: (node: NodeId) => NodeInfo | undefined;
   /** Returns whether the whole room knows that a node is Byzantine. */
   readonly isKnownByzantine: (node: NodeId) => boolean;

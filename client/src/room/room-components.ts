@@ -41,7 +41,7 @@ export type RoomComponents = Readonly<ReturnType<typeof createRoomComponents>>;
  */
 export function createRoomComponents(options: RoomOptions) {
   const { self, code, identity, admission, mesh, maxFullMeshSize, createTunnelMesh, createNode } = options;
-  const { scheduler, verify, isHidden, wallMs } = options.page;
+  const { scheduler, verify, isHidden } = options.page;
   const changed = new Listeners<[]>();
   const flashed = new Listeners<[node: NodeId, serial: number]>();
 
@@ -62,7 +62,7 @@ export function createRoomComponents(options: RoomOptions) {
   const records = new SignedRecords(services);
   const antiEntropy = new AntiEntropy({ ...services, records });
   const trace = new TraceExchange({ ...services, room: code, verify, isHidden });
-  const nodes = new NodeMonitor({ ...services, trace, wallMs });
+  const nodes = new NodeMonitor({ ...services, trace, page: options.page });
   const isOverdue = (node: NodeId): boolean => trace.isSummaryOverdue(node);
   const tunnels = new Tunnels({ ...services, createTunnelMesh, isOverdue });
   const topology = new RoomTopology(self, code, controlPlane.overlay, maxFullMeshSize);

@@ -43,6 +43,9 @@ export class RoomSignals {
   readonly isSpectator = signal(false);
   readonly api: Quorate;
   readonly #traced = new Listeners<[events: readonly TraceEvent[]]>();
+  readonly #nodesChanged = new Listeners<[]>();
+  /** Subscribes to changes of the room's table of nodes. */
+  readonly onNodesChange = this.#nodesChanged.add;
   readonly #published = new Map<string, string>();
   #room: Room | null = null;
   #shown: TraceScope = 'own';
@@ -134,6 +137,7 @@ export class RoomSignals {
       }),
     );
     room.nodes.onChange(ifVisible(() => reading.request()));
+    room.nodes.onChange(ifVisible(() => this.#nodesChanged.emit()));
     room.page.onVisibility(() => refreshing.request());
     // No trace events arrive while the page is hidden, unless a script has asked for them.
     buffer.on((events) => {

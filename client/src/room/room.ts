@@ -263,11 +263,6 @@ export class Room {
     return this.getAvailability(node) === 'up';
   }
 
-  /** Calls `listener` when a link's state changes, or its round trip has been measured. */
-  onLinkChange(listener: (peer: NodeId) => void): void {
-    this.#options.mesh.on({ onChange: listener });
-  }
-
   /** Returns whether a node's page responds, even if the node has been crashed. */
   isResponding(node: NodeId): boolean {
     return ['up', 'crashed'].includes(this.getAvailability(node));

@@ -79,7 +79,11 @@ type SlotName = keyof SlotProps;
 type SlotContent<Name extends SlotName> = (stores: Stores, props: SlotProps[Name]) => JSX.Element | false;
 
 /** A sentence about the state of the run, with its explanation. */
-export type HeadlineText = ExplainedSentence & { readonly isViolation?: boolean };
+export type HeadlineText = ExplainedSentence & {
+  readonly isViolation?: boolean;
+  /** True if the page lacks the reports for a sentence. `why` then says whose, if that is known. */
+  readonly isWaiting?: boolean;
+};
 
 /** Everything that one feature adds to the screens. Register it in `app/features.ts`. */
 export type Feature = {

@@ -5,9 +5,7 @@ import {
   type Member,
   type MembershipRole,
 } from '../cluster/state/membership/member.js';
-import { findLatestLedEpoch } from '../cluster/state/narration/current-state.js';
 import { listAnnouncements } from './announcements.js';
-import { wasSilent } from './run-protocol.js';
 import { findAgreementViolation } from './safety/displayed-safety.js';
 import { type Stores, useStores } from './stores/index.js';
 
@@ -44,15 +42,7 @@ function memberOf(
   const [view, nodes, faults] = [viewStore.panels.value, roster.nodes.value, viewStore.faults.value];
   const node = view.nodes.get(id);
   const tab = roster.tab(id);
-  // Tab information describes the present, so ignore it when showing an earlier time.
-  const isPast = viewStore.past.shown.value !== null;
-  const look = getNodeAppearance({
-    node,
-    tab: isPast ? undefined : tab,
-    isCut: isNodeIsolated(id, nodes, faults),
-    ledEpoch: findLatestLedEpoch(view.narration),
-    isSilent: wasSilent({ viewStore, roster }, id, isPast ? node?.sinceMs : undefined),
-  });
+  const look = getNodeAppearance(view.narration.nodeTable, id, isNodeIsolated(id, nodes, faults));
   const revealed = listAnnouncements({ cluster, viewStore }).filter((each) => each.node === id);
   const [clockRate = 1] = faults.flatMap(({ fault }) =>
     fault.kind === 'clock' && fault.node === id && fault.rate !== 1 ? (fault.rate ?? []) : [],

@@ -1,3 +1,4 @@
+import { showPast, showPresent } from '../cluster/state/view-state/present.js';
 import { TraceRecording } from '../cluster/state/view-state/recording.js';
 import { applyEventsToRunViews } from '../cluster/state/view-state/reduce-runs.js';
 import { getProtocolView } from '../protocols/registry.js';
@@ -14,5 +15,7 @@ export const reducers: TraceReducers = {
       views,
       batch,
     ),
+  showPresent: (protocol, view, table) => showPresent(getProtocolView(protocol).trace, view, table),
+  showPast,
   newRecording: (protocol, run) => new TraceRecording(getProtocolView(protocol).trace, run),
 };

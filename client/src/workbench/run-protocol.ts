@@ -2,10 +2,10 @@ import { computed } from '@preact/signals';
 import { findVoterSetWithoutMajority, getQuorumSize } from '../api/majorities.js';
 import type { Cluster, RunIdentity } from '../cluster/cluster.js';
 import type { QuorumConfig } from '../cluster/state/membership/voters.js';
-import { isSilentOutage } from '../cluster/state/narration/current-state.js';
 import { combineText, type ProtocolText } from '../protocols/protocol-text.js';
-import type { NarratedRun, ProtocolView } from '../protocols/protocol-view.js';
+import type { DisplayedRun, ProtocolView } from '../protocols/protocol-view.js';
 import { getProtocolView } from '../protocols/registry.js';
+import { isDown, type NodeTable } from '../room/observation/nodes/node-table.js';
 import { markUpNodeName } from '../ui/text/sentence.js';
 import type { Stores } from './stores/index.js';
 
@@ -26,7 +26,7 @@ const idleView: ProtocolView = {
 const lastRuns = new WeakMap<Cluster, RunIdentity>();
 
 /** Returns the run in progress or, because a run stays on screen after it stops, the last one. */
-function getDisplayedRun(cluster: Cluster): RunIdentity | null {
+function findRunIdentity(cluster: Cluster): RunIdentity | null {
   const { run, protocol, voters } = cluster.status.value;
   if (run !== null && protocol !== null) lastRuns.set(cluster, { run, protocol, voters });
   return lastRuns.get(cluster) ?? cluster.stoppedRun ?? null;
@@ -34,7 +34,7 @@ function getDisplayedRun(cluster: Cluster): RunIdentity | null {
 
 /** Returns the UI definition (`ProtocolView`) of the displayed run's protocol. */
 export function getRunProtocol(cluster: Cluster): ProtocolView {
-  const displayed = getDisplayedRun(cluster);
+  const displayed = findRunIdentity(cluster);
   return displayed === null ? idleView : getProtocolView(displayed.protocol);
 }
 
@@ -44,10 +44,10 @@ export function getRunProtocolText(cluster: Cluster): ProtocolText {
 }
 
 /**
- * Returns the data that a protocol needs to narrate the displayed run. It reads signals, so a calling
+ * Returns the information about the run on screen. It reads signals, so a calling
  * component re-renders when they change.
  */
-export function getNarratedRun(stores: Stores<'cluster' | 'viewStore' | 'roster'>): NarratedRun {
+export function getDisplayedRun(stores: Stores<'cluster' | 'viewStore' | 'roster'>): DisplayedRun {
   const { cluster, viewStore, roster } = stores;
   return {
     text: getRunProtocolText(cluster),
@@ -59,19 +59,9 @@ export function getNarratedRun(stores: Stores<'cluster' | 'viewStore' | 'roster'
     name: (node) => markUpNodeName(roster.nameOf(node)),
     self: roster.self?.id ?? null,
     tabOf: (node) => roster.tab(node),
-    wasSilent: (node, atMs) => wasSilent(stores, node, atMs),
     isKnownByzantine: (node) =>
       cluster.byzantineNodes.value.some((each) => each.node === node && each.revealed),
   };
-}
-
-/** Returns whether a node that was down at a cluster time, by default now, is not known to have crashed. */
-export function wasSilent(
-  { viewStore, roster }: Stores<'viewStore' | 'roster'>,
-  node: string,
-  atMs = Number.POSITIVE_INFINITY,
-): boolean {
-  return isSilentOutage(viewStore.timelineView.value.narration, node, roster.tab(node), atMs);
 }
 
 /**
@@ -79,9 +69,23 @@ export function wasSilent(
  * During a membership change, both the old and the new voters need a majority. If one of these sets lacks it,
  * that set is returned.
  */
-export function getQuorumConfig({ cluster, roster }: Stores<'cluster' | 'roster'>): QuorumConfig {
-  const displayed = getDisplayedRun(cluster);
+export function getQuorumConfig({ cluster, viewStore }: Stores<'cluster' | 'viewStore'>): QuorumConfig {
+  const displayed = findRunIdentity(cluster);
+  const { nodeTable } = viewStore.panels.value.narration;
   const voters =
-    findVoterSetWithoutMajority(cluster.status.value, (id) => roster.isUp(id)) ?? displayed?.voters ?? [];
+    (viewStore.past.shown.value === null ? null : findFormerVoters(nodeTable)) ??
+    findVoterSetWithoutMajority(cluster.status.value, (id) => !isDown(nodeTable.get(id))) ??
+    displayed?.voters ??
+    [];
   return { voters, needed: getQuorumSize(displayed?.protocol ?? null, voters.length) };
+}
+
+/** Returns the voters in the longest log of an earlier time, if the protocol reports them and all of them have reported. */
+function findFormerVoters(nodeTable: NodeTable): readonly string[] | null {
+  const [longest] = [...nodeTable.values()]
+    .flatMap(({ observation }) => observation ?? [])
+    .sort((a, b) => b.lastIndex - a.lastIndex);
+  return longest?.voters?.length && longest.voters.every((node) => nodeTable.has(node))
+    ? longest.voters
+    : null;
 }

@@ -34,7 +34,6 @@ const exampleNames = [
 
 /** The cluster of a simulated room, whose views are drawn on its page's virtual clock. */
 class VirtualTimeCluster extends LiveCluster {
-  override readonly hasSharedClock = true;
   readonly #room: RoomSignals;
 
   constructor(room: RoomSignals) {

@@ -19,6 +19,8 @@ export type Attendance = {
   readonly hasLatecomer?: boolean;
   /** The number of students who miss the start, if it is more than one. */
   readonly latecomerCount?: number;
+  /** Returns by how many ms a phone's clock is wrong. */
+  readonly getClockOffsetMs?: () => number;
 };
 
 /** A simulated room with students whose phones lock and whose Wi-Fi stalls. */
@@ -35,12 +37,8 @@ export class PhoneRoom extends SimulatedRoom {
   readonly #stalledUntilMs = new Map<string, number>();
   readonly #cancelTimeouts = new Map<VirtualTab, () => void>();
 
-  constructor(
-    studentCount: number,
-    seed: number,
-    maxDelayMs: number,
-    { isStudyGroup, hasCoHost, hasLatecomer, latecomerCount = Number(hasLatecomer ?? 0) }: Attendance,
-  ) {
+  constructor(studentCount: number, seed: number, maxDelayMs: number, attendance: Attendance) {
+    const { isStudyGroup, hasCoHost, hasLatecomer, latecomerCount = Number(hasLatecomer ?? 0) } = attendance;
     const present = names.slice(isStudyGroup ? 1 : 0, studentCount + 1);
     if (hasCoHost) present.splice(1, 0, 'Assistant');
     super(present.length, seed, { isFast: true, hasSpares: true, names: present });
@@ -68,6 +66,7 @@ export class PhoneRoom extends SimulatedRoom {
     };
     this.relay.delayMs = ({ from, to }) => sampleDelay('signal', from, to);
     this.server.roundTripMs = (node) => sampleDelay('ping', node);
+    for (const tab of this.tabs) tab.setClockOffset(attendance.getClockOffsetMs?.() ?? 0);
     for (const tab of this.tabs) if (!this.latecomers.includes(tab)) tab.open();
     this.advance(3_000);
   }

@@ -1,11 +1,12 @@
 import { expect, vi } from 'vitest';
 import { getProtocolKind } from '../../src/cluster/cluster.js';
-import { findLeaders } from '../../src/cluster/state/narration/current-state.js';
+import { listClaimants } from '../../src/room/observation/nodes/leader.js';
 import { stripMarkup } from '../../src/ui/text/sentence.js';
 import { byzantine } from '../../src/workbench/byzantine/feature.js';
 import { features } from '../../src/workbench/feature.js';
 import { chooseHeadline } from '../../src/workbench/headline/choose-headline.js';
 import { getChosenOptions } from '../../src/workbench/setup/run-choices.js';
+import { omitUnknown } from '../api-fixtures.js';
 import { SimulatedConnection } from '../dev/simulated-connection.js';
 import { createTabStores } from './stores.js';
 import { advanceTimeUntilFound } from './virtual-browser.js';
@@ -46,9 +47,9 @@ export async function openPhones(protocol: string, speed = 1 / 20) {
   await sim.waitFor(app.quorate.start({ protocol, options: getChosenOptions(protocol) }));
   const leader = await advanceTimeUntilFound('the cluster is ready', () => {
     const { narration } = host.stores.viewStore.now.value;
-    if (narration.members.size < phones.length) return null;
+    if (omitUnknown(narration.nodeTable).size < phones.length) return null;
     return getProtocolKind(host.stores.cluster) === 'log'
-      ? phones.find(({ id }) => id === findLeaders(narration)[0])
+      ? phones.find(({ id }) => id === listClaimants(narration.nodeTable)[0])
       : host;
   });
   await sim.waitFor(app.quorate.speed.set(speed));

@@ -35,6 +35,8 @@ const protocols = [
 ];
 const stepCount = 16;
 const turnMs = 100;
+/** The errors of the phones' clocks, from a drift to a wrong time zone. */
+const clockOffsetsMs = [-7_200_000, -40_000, -2_500, -400, 0, 400, 2_500, 40_000, 7_200_000];
 /** How old a page's knowledge may be. */
 const lagMs = 1_500;
 /** How long an action may take to reach its outcome. It covers several split votes or view changes. */
@@ -92,7 +94,12 @@ class NarratedTable {
   constructor(seed: number, playsAloneFirst: boolean) {
     this.#random = seedRandom(seed, 'narration');
     const size = this.#pick([4, 4, 5]);
-    const attendance = { isStudyGroup: true, latecomerCount: playsAloneFirst ? size - 1 : 0 };
+    const clocks = seedRandom(seed, 'clocks');
+    const attendance = {
+      isStudyGroup: true,
+      latecomerCount: playsAloneFirst ? size - 1 : 0,
+      getClockOffsetMs: () => pickRandom(clocks, clockOffsetsMs),
+    };
     this.#room = new PhoneRoom(size, seed, this.#pick([5, 80]), attendance);
     this.#truth = new RoomTruth(this.#room);
     for (const tab of this.#room.students) this.#addPhone(tab);

@@ -8,7 +8,7 @@ import {
   simulatedRunId,
 } from '@quorate/simulator';
 import type { QuorumConfig } from '../../src/cluster/state/membership/voters.js';
-import { applyTraceEvent, markNodeCrashed } from '../../src/cluster/state/narration/narration.js';
+import { applyNodeInput, applyTraceEvent } from '../../src/cluster/state/narration/narration.js';
 import type { Narration } from '../../src/cluster/state/narration/narration-state.js';
 import { emptyNarration } from '../../src/cluster/state/narration/narration-state.js';
 import type { EventTime } from '../../src/cluster/state/timeline/timeline-events.js';
@@ -86,7 +86,10 @@ export function checkNarrationInSimulations(
       const nodes = statesOf(world);
       for (const event of events)
         narration = applyTraceEvent(getProtocolView(name).trace, narration, event, when);
-      for (const [id, state] of nodes) if (state === null) narration = markNodeCrashed(narration, id, when);
+      for (const [node, state] of nodes) {
+        const input = { type: 'contact', node, contact: state === null ? 'crashed' : 'responding' } as const;
+        narration = applyNodeInput(getProtocolView(name).trace, narration, input, when);
+      }
       // A state lasts until the next sample, so keep every state that ended within the tolerance.
       recent = [...recent, { atMs, nodes }].filter((_, i, all) => (all[i + 1]?.atMs ?? atMs) >= atMs - lagMs);
       const voters = world.nodes.map(({ id }) => id);

@@ -1,5 +1,4 @@
 import { majority, type NodeId } from '@quorate/protocols/core';
-import { isKnownToBeDown, isTabResponding } from '../../api/availability.js';
 import type { LabProgress } from '../../api/labs.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { without } from '../stage/nodes.js';
@@ -125,10 +124,7 @@ export class LabReader {
       this.goal?.awaitsCrashOf?.(this.context) ?? [],
       ...this.progress.confirmedCrashes,
     );
-    const tabs = this.cluster.nodes.peek();
-    return awaited.filter(
-      (node) => !tabs.some((tab) => tab.id === node && (isTabResponding(tab) || isKnownToBeDown(tab))),
-    );
+    return awaited.filter((node) => this.context.stage.getKind(node) === 'silent');
   }
 
   /** Returns a crashed node that the group should restart, if the round needs a quorum and has lost it. */

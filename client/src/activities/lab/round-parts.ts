@@ -1,8 +1,9 @@
 import { getEpochAtIndex, type NodeId, type Observation } from '@quorate/protocols/core';
-import { isKnownToBeDown } from '../../api/availability.js';
 import type { NodeSummary } from '../../api/types.js';
 import { requireControl } from '../../cluster/cluster.js';
 import { isNodeIsolated } from '../../cluster/state/membership/member.js';
+import { listClaimants } from '../../room/observation/nodes/leader.js';
+import { findCurrentState } from '../../room/observation/nodes/node-table.js';
 import type { Stage } from '../stage/stage.js';
 import type { LabMove, RoundContext } from './lab.js';
 
@@ -29,14 +30,15 @@ export function listUp(stage: Stage): readonly NodeId[] {
 /** Returns whether a node is known to be up. While its link to this page is down, its silence would go unnoticed. */
 export function isKnownToBeUp(stage: Stage, node: NodeId): boolean {
   const link = stage.cluster.nodes.peek().find(({ id }) => id === node)?.link;
-  return stage.isUp(node) && link !== 'connecting' && link !== 'backoff';
+  return stage.getKind(node) === 'up' && stage.isUp(node) && link !== 'connecting' && link !== 'backoff';
 }
 
 /** Returns the voters that are known to be down. A silent node is not one of them. */
-export function listDown({ status, cluster }: Stage): readonly NodeId[] {
-  return cluster.nodes
+export function listDown(stage: Stage): readonly NodeId[] {
+  const { voters } = stage.status;
+  return stage.cluster.nodes
     .peek()
-    .flatMap((tab) => (status.voters.includes(tab.id) && isKnownToBeDown(tab) ? tab.id : []));
+    .flatMap(({ id }) => (voters.includes(id) && stage.isKnownToBeDown(id) ? id : []));
 }
 
 /** Returns whether a node's links to all other voters are cut. */
@@ -49,13 +51,11 @@ export function findSummary(stage: Stage, node: NodeId): NodeSummary | undefined
   return stage.isUp(node) ? stage.status.nodes[node] : undefined;
 }
 
-/** Returns the leader with the highest term, ballot, view or epoch among the nodes that are up. */
-export function findLeader(stage: Stage, among = stage.status.voters) {
-  const leaders = among.flatMap((leader) => {
-    const state = findSummary(stage, leader)?.observation;
-    return state?.leader === leader ? { leader, term: state.epoch } : [];
-  });
-  return leaders.toSorted((a, b) => b.term - a.term)[0];
+/** Returns the most credible of the nodes that consider themselves the leader, with its term, ballot, view or epoch. */
+export function findClaimant(stage: Stage, among = stage.status.voters) {
+  const table = stage.nodeTable;
+  const leader = listClaimants(table).find((node) => among.includes(node) && stage.isUp(node));
+  return leader === undefined ? undefined : { leader, term: findCurrentState(table, leader)?.epoch ?? 0 };
 }
 
 /** Returns the last three values that a node has committed or delivered, oldest first. */

@@ -1,6 +1,5 @@
 import { evictOldest, type NodeId, serverInstanceName } from '@quorate/protocols/core';
 import type { TraceEvent } from '@quorate/runtime/trace';
-import { isKnownToBeDown } from '../../api/availability.js';
 import type { Cluster } from '../../cluster/cluster.js';
 
 export type EventOf<Type extends TraceEvent['type']> = Extract<TraceEvent, { type: Type }>;
@@ -119,10 +118,11 @@ export class RunHistory {
 
   /** Returns whether an incarnation of a node is known to have ended. The default is its first in this run. */
   hasCrashed(node: NodeId, incarnation?: number): boolean {
-    const hasRestarted = this.list('started', node).some((event, i) =>
-      incarnation === undefined ? event.recovered || i > 0 : event.incarnation > incarnation,
-    );
-    return hasRestarted || this.#cluster.nodes.peek().some((tab) => tab.id === node && isKnownToBeDown(tab));
+    const known = this.#cluster.readNodes(this.run).get(node);
+    if (known?.kind === 'crashed' || known?.kind === 'gone') return true;
+    if (known?.firstIncarnation && known.incarnation > (incarnation ?? known.firstIncarnation)) return true;
+    // A reopened page may lack the node's first incarnation.
+    return incarnation === undefined && this.list('started', node).some(({ recovered }) => recovered);
   }
 
   #list<Type extends TraceEvent['type']>(type: Type, isServer: boolean, node?: NodeId) {

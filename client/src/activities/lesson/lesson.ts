@@ -2,7 +2,7 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Scene } from '../../api/types.js';
 import type { Figure, Panel } from '../../figure/figure.js';
 import type { TracedRun } from '../../figure/traced-run.js';
-import type { NarratedRun } from '../../protocols/protocol-view.js';
+import type { DisplayedRun } from '../../protocols/protocol-view.js';
 import type { Prose } from '../../ui/text/language.js';
 import { defineProse } from '../../ui/text/prose.js';
 import type { Stage } from '../stage/stage.js';
@@ -132,7 +132,7 @@ type LessonScript<Text extends LessonText, Types extends LessonFacts, Name exten
   /** The protocol's options for free play, if its suggestion needs other ones than the playground's. */
   readonly freePlayOptions?: object;
   /** Returns a table that free play draws in place of the logs, or undefined to draw the logs. */
-  readonly drawFreePlayTable?: (run: NarratedRun) => Panel | undefined;
+  readonly drawFreePlayTable?: (run: DisplayedRun) => Panel | undefined;
   readonly code: CodeReference;
   /** The steps in order. There are at most ten, and the last one concludes the lesson. */
   readonly steps: { readonly [Each in Name]: Step<NoInfer<FactsOf<Types, Each>>> };

@@ -1,4 +1,4 @@
-import { type NodeId, type Observation, serverInstanceName } from '@quorate/protocols/core';
+import { isLeader, type NodeId, type Observation, serverInstanceName } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import type { Breakpoint, BreakpointEvent, HoldableEvent } from '@quorate/runtime';
 import type { FaultInput } from '@quorate/runtime/faults';
@@ -8,6 +8,8 @@ import { QuorateError } from '../../api/error.js';
 import type { ClusterStatus, Command, CrashOptions, NodeInfo, Scene, StartOptions } from '../../api/types.js';
 import { type Cluster, type ClusterControl, requireControl } from '../../cluster/cluster.js';
 import { createLinkCutFaults } from '../../cluster/state/faults/partition-faults.js';
+import { listClaimants } from '../../room/observation/nodes/leader.js';
+import type { NodeKnowledge, NodeTable } from '../../room/observation/nodes/node-table.js';
 import { without } from './nodes.js';
 import { findQuietestNode } from './quietest-node.js';
 
@@ -40,16 +42,12 @@ export type Hold = {
   releaseOnResume(): Promise<void>;
 };
 
-/** The latest state that a node's server has reported. */
-type ServerState = { readonly observation: Observation; readonly timers: readonly string[] | null };
-
 const pollIntervalMs = 10;
 /**
  * Ends an unattended script, such as a test's, after this much real time and this much cluster time in one wait.
  * A script that people wait for has the much shorter deadlines of `watchScript`.
  */
 const timeout = { realMs: 60_000, clusterMs: 5_000 };
-const leaderRoles: ReadonlySet<string | undefined> = new Set(['leader', 'leading', 'primary']);
 
 /**
  * Drives a cluster into a chosen situation. The same script runs on real tabs and in a simulation.
@@ -69,13 +67,10 @@ export class Stage {
   readonly #clock: StageClock;
   /** The ids of the breakpoints that this stage has set and not removed. */
   readonly #breakpoints = new Set<string>();
-  readonly #states = new Map<NodeId, ServerState>();
   /** The nodes whose latest report says that they are paused. */
   readonly #pausedNodes = new Set<NodeId>();
   /** The nodes that this stage has crashed. The cluster shows a crash only after a delay. */
   readonly #crashedNodes = new Set<NodeId>();
-  /** The incarnation in which each node first reported its state in this run, and its latest one. */
-  readonly #incarnations = new Map<NodeId, { readonly first: number; readonly last: number }>();
   /** Returns the nodes that the current wait is for, if the script has named them. */
   #listPending: (() => readonly NodeId[]) | null = null;
   #waitCount = 0;
@@ -87,10 +82,7 @@ export class Stage {
     this.cluster = cluster;
     this.#control = requireControl(cluster);
     this.#clock = clock;
-    const { run, nodes } = cluster.readStatus();
-    this.#run = run ?? undefined;
-    for (const [node, { observation }] of Object.entries(nodes))
-      this.#states.set(node, { observation, timers: null });
+    this.#run = cluster.readStatus().run ?? undefined;
     this.#readTrace();
   }
 
@@ -123,39 +115,64 @@ export class Stage {
     return this.cluster.trace(since).filter(({ run }) => run === this.#run);
   }
 
-  /** Returns whether the node's tab is present and responding, and the node has not crashed. */
-  isUp(node: NodeId): boolean {
+  /** What this page knows about the nodes of the run. */
+  get nodeTable(): NodeTable {
     this.#readTrace();
-    if (this.#crashedNodes.has(node) || this.excluded.includes(node)) return false;
-    return this.#hasTab(node, isNodeUp);
+    return this.cluster.readNodes(this.#run ?? null);
   }
 
-  /** Returns the latest state of the node's server, or undefined if it is down or has reported none. */
+  /** Returns a node's kind in the table. A node that has not reported, such as a client, is judged by its tab. */
+  getKind(node: NodeId): NodeKnowledge['kind'] {
+    const known = this.nodeTable.get(node);
+    if (known !== undefined && known.kind !== 'unknown') return known.kind;
+    const tab = this.cluster.nodes.value.find(({ id }) => id === node);
+    if (tab === undefined) return known === undefined ? 'gone' : 'silent';
+    return isKnownToBeDown(tab) ? 'crashed' : isTabResponding(tab) ? 'unknown' : 'silent';
+  }
+
+  /** Returns whether the node responds and has not crashed, even if it has not reported yet. */
+  isUp(node: NodeId): boolean {
+    const isResponding = ['up', 'unknown'].includes(this.getKind(node));
+    return isResponding && !this.#crashedNodes.has(node) && !this.excluded.includes(node);
+  }
+
+  /** Returns whether the node has lost its memory. A silent node may not have. */
+  isKnownToBeDown(node: NodeId): boolean {
+    return ['crashed', 'gone'].includes(this.getKind(node));
+  }
+
+  /**
+   * Returns the latest state of the node's server, or undefined unless it is up. A figure is drawn from the trace, so a
+   * summary counts only until the trace has a state.
+   */
   observe(node: NodeId): Observation | undefined {
-    return this.#stateOf(node)?.observation;
+    const known = this.nodeTable.get(node);
+    if (known?.kind !== 'up' || !this.isUp(node)) return undefined;
+    return known.traced?.incarnation === known.incarnation ? known.traced.observation : known.observation;
   }
 
   /** Returns whether the node has reported that this timer is not running, for example because it is held. */
   isTimerStopped(node: NodeId, timer: string): boolean {
-    return this.#stateOf(node)?.timers?.includes(timer) === false;
+    const { traced } = this.nodeTable.get(node) ?? {};
+    return (
+      traced != null && traced.observation === this.observe(node) && !Object.hasOwn(traced.timers, timer)
+    );
   }
 
   /** Returns whether the node considers itself the leader. It may have been deposed without knowing. */
   isLeader(node: NodeId): boolean {
-    return leaderRoles.has(this.observe(node)?.role);
+    return isLeader(node, this.observe(node) ?? { leader: null });
   }
 
-  /** Returns whether the node has restarted during this run. A quick reload shows only in the trace. */
+  /** Returns whether the node has restarted during this run. */
   hasRestarted(node: NodeId): boolean {
-    this.#readTrace();
-    const seen = this.#incarnations.get(node);
-    return seen?.first !== seen?.last;
+    return (this.findIncarnation(node) ?? 0) > (this.nodeTable.get(node)?.firstIncarnation ?? 0);
   }
 
-  /** Returns the latest incarnation in which a node's server has emitted a trace event during this run. */
+  /** Returns the latest incarnation of a node that has run a server during this run. */
   findIncarnation(node: NodeId): number | undefined {
-    this.#readTrace();
-    return this.#incarnations.get(node)?.last;
+    const known = this.nodeTable.get(node);
+    return known?.firstIncarnation ? known.incarnation : undefined;
   }
 
   /** Returns the nodes that the script is most likely waiting for. That does not imply that they are at fault. */
@@ -166,7 +183,7 @@ export class Stage {
       this.#listPending?.() ?? [],
       without(voters, ...up, ...this.#crashedNodes, ...expectedDown),
       [...this.#crashedNodes].filter((node) => this.#hasTab(node, isNodeUp)),
-      up.filter((node) => !this.#states.has(node)),
+      up.filter((node) => this.observe(node) === undefined),
     ];
     return (
       candidates.find(({ length }) => length > 0) ??
@@ -211,9 +228,8 @@ export class Stage {
 
   /** Waits until one of the nodes is a leader, and returns it. If several are, the highest epoch wins. */
   untilLeader(among: readonly NodeId[] = this.status.voters): Promise<NodeId> {
-    const epochOf = (node: NodeId): number => this.observe(node)?.epoch ?? 0;
     return this.until(() =>
-      among.toSorted((a, b) => epochOf(b) - epochOf(a)).find((node) => this.isLeader(node)),
+      listClaimants(this.nodeTable).find((node) => among.includes(node) && this.isLeader(node)),
     );
   }
 
@@ -283,8 +299,6 @@ export class Stage {
   async start(options: StartOptions): Promise<void> {
     this.throwIfCancelled();
     this.#run = await this.#clock.waitFor(this.#control.start(options));
-    this.#states.clear();
-    this.#incarnations.clear();
     this.#pausedNodes.clear();
     this.#crashedNodes.clear();
     this.#breakpoints.clear();
@@ -331,22 +345,19 @@ export class Stage {
   async crash(...nodes: readonly NodeId[]): Promise<void> {
     for (const node of nodes)
       while (!(await this.tryCrash(node, { flush: true })))
-        await this.untilEach(
-          [node],
-          () => this.#isKnownToBeDown(node) || this.#hasTab(node, isTabResponding),
-        );
+        await this.untilEach([node], () => this.isKnownToBeDown(node) || this.#hasTab(node, isTabResponding));
   }
 
   /** Crashes a node if its tab responds. Resolves to whether the node is known to be down. */
   protected async tryCrash(node: NodeId, options?: CrashOptions): Promise<boolean> {
     if (this.excluded.includes(node)) return true;
-    if (!this.#hasTab(node, isTabResponding)) return this.#isKnownToBeDown(node);
+    if (!this.#hasTab(node, isTabResponding)) return this.isKnownToBeDown(node);
     try {
       await this.control((control) => control.crash(node, options));
     } catch (error) {
       if (!(error instanceof QuorateError && error.code === 'unreachable')) throw error;
       await this.untilEach([node], () => !this.isUp(node));
-      return this.#isKnownToBeDown(node);
+      return this.isKnownToBeDown(node);
     }
     // An unread report of an earlier start would undo this.
     this.#readTrace();
@@ -458,35 +469,20 @@ export class Stage {
     return this.cluster.nodes.value.some((tab) => tab.id === node && condition(tab));
   }
 
-  /** A node that has been removed from the room has no tab, and cannot return. */
-  #isKnownToBeDown(node: NodeId): boolean {
-    return !this.#hasTab(node, (tab) => !isKnownToBeDown(tab));
-  }
-
   #listSendHolds(): readonly string[] {
     const breakpoints = this.status.run === null ? [] : this.#control.breakpoints.list();
     return breakpoints.flatMap(({ id, breakpoint }) => (breakpoint.on.event === 'send' ? id : []));
   }
 
-  #stateOf(node: NodeId): ServerState | undefined {
-    return this.isUp(node) ? this.#states.get(node) : undefined;
-  }
-
+  /** Reads the events that confirm this stage's own commands: a pause, and a restart after a crash. */
   #readTrace(): void {
     const events = this.cluster.trace(this.#traceCursor);
     for (const event of events) {
       if (event.run !== this.#run) continue;
       if (event.type === 'speed' || event.type === 'keyframe')
         this.#pausedNodes[event.paused ? 'add' : 'delete'](event.node);
-      if (event.instance !== serverInstanceName) continue;
-      const first = this.#incarnations.get(event.node)?.first ?? event.incarnation;
-      this.#incarnations.set(event.node, { first, last: event.incarnation });
-      if (event.type === 'started') {
-        this.#states.delete(event.node);
+      if (event.type === 'started' && event.instance === serverInstanceName)
         this.#crashedNodes.delete(event.node);
-      }
-      if ((event.type === 'state' || event.type === 'keyframe') && event.observation !== null)
-        this.#states.set(event.node, { observation: event.observation, timers: Object.keys(event.timers) });
     }
     if (events.length > 0) this.#traceCursor = this.status.traceCursor;
   }

@@ -23,7 +23,7 @@ const maxListedFaults = 2;
  * history.
  */
 export function getBranchLabel(
-  stores: Stores<'cluster' | 'roster'>,
+  stores: Stores<'cluster' | 'roster' | 'viewStore'>,
   { change, from }: ClusterBranch,
 ): string {
   const text = branchesText.value;
@@ -34,7 +34,10 @@ export function getBranchLabel(
 }
 
 /** Returns a short description of a user's action in the playground. */
-export function describeAction(stores: Stores<'cluster' | 'roster'>, action: SimulationAction): string {
+export function describeAction(
+  stores: Stores<'cluster' | 'roster' | 'viewStore'>,
+  action: SimulationAction,
+): string {
   const { cluster, roster } = stores;
   const text = branchesText.value.actions;
   switch (action.type) {
@@ -74,7 +77,7 @@ export function describeAction(stores: Stores<'cluster' | 'roster'>, action: Sim
 }
 
 function describeStep(
-  { cluster, roster }: Stores<'cluster' | 'roster'>,
+  { cluster, roster }: Stores<'cluster' | 'roster' | 'viewStore'>,
   { node, step, messageKind }: Extract<SimulationAction, { type: 'step' }>,
 ): string {
   const text = branchesText.value.actions;
@@ -90,7 +93,10 @@ function describeStep(
 }
 
 /** Describes all the faults that one action injects. */
-function describeFaults(stores: Stores<'cluster' | 'roster'>, faults: readonly FaultWithId[]): string {
+function describeFaults(
+  stores: Stores<'cluster' | 'roster' | 'viewStore'>,
+  faults: readonly FaultWithId[],
+): string {
   const { roster } = stores;
   const text = branchesText.value.actions;
   if (faults.length === 0) return text.noFaults;
@@ -108,7 +114,7 @@ function describeFaults(stores: Stores<'cluster' | 'roster'>, faults: readonly F
 
 /** Describes the partition that these link cuts create, or returns null if the voters remain connected. */
 function describePartitionBy(
-  stores: Stores<'cluster' | 'roster'>,
+  stores: Stores<'cluster' | 'roster' | 'viewStore'>,
   cuts: readonly FaultWithId[],
 ): string | null {
   const text = branchesText.value.actions;

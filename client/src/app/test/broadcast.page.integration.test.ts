@@ -1,12 +1,14 @@
 import { beforeEach, expect, test } from 'vitest';
+import { omitUnknown } from '../../../testing/api-fixtures.js';
 import { openPhones } from '../../../testing/live/phones.js';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { Stage } from '../../activities/stage/stage.js';
 import { watchingSpeed } from '../../activities/stage/start.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
+import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getPicture } from '../../workbench/picture/use-picture.js';
-import { getNarratedRun, getRunProtocol } from '../../workbench/run-protocol.js';
+import { getDisplayedRun, getRunProtocol } from '../../workbench/run-protocol.js';
 import { getChosenOptions } from '../../workbench/setup/run-choices.js';
 import { createStores, type Stores } from '../../workbench/stores/index.js';
 
@@ -85,9 +87,13 @@ test('a page that lacks traces does not say that nothing has been broadcast', as
   await student.shows(/^All delivered/, 15_000);
   const episode = { sinceMs: 0, returned: [], withholding: [], ownCommand: null };
   const { describeRun } = getRunProtocol(student.stores.cluster);
-  expect(describeRun(getNarratedRun(createStores(student.stores)), episode)).toBeNull();
-  const run = getNarratedRun(student.stores);
-  const narration = { ...run.state.narration, broadcasts: new Map() };
+  expect(chooseHeadline(createStores(student.stores))?.isWaiting).toBe(true);
+  const run = getDisplayedRun(student.stores);
+  const narration = {
+    ...run.state.narration,
+    nodeTable: omitUnknown(run.state.narration.nodeTable),
+    broadcasts: new Map(),
+  };
   expect(
     describeRun({ ...run, state: { ...run.state, narration, deliveries: new Map() } }, episode)?.text,
   ).toBe('Any node can broadcast a word.');

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
-import { applyTraceEvent, markNodeCrashed } from '../../cluster/state/narration/narration.js';
+import { applyNodeInput, applyTraceEvent } from '../../cluster/state/narration/narration.js';
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
 import { emptyNarration } from '../../cluster/state/narration/narration-state.js';
 import type { TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
@@ -39,7 +39,16 @@ function currentNarration(sim: SimulatedRoom): Narration {
   const narration = host.quorate
     .room()
     .tabs.filter(({ nodeState: node }) => node === 'crashed')
-    .reduce((before, { id }) => markNodeCrashed(before, id, { atMs: now, seenMs: now }), reported);
+    .reduce(
+      (before, { id }) =>
+        applyNodeInput(
+          rules,
+          before,
+          { type: 'contact', node: id, contact: 'crashed' },
+          { atMs: now, seenMs: now },
+        ),
+      reported,
+    );
   narrationState = { narration, traced: host.quorate.status().traceCursor };
   return narration;
 }

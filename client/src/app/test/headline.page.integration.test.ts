@@ -221,11 +221,12 @@ test('ends a broadcast across a healed partition with how the isolated node has 
 test.each(['raft', 'zab', 'multi-paxos'])('%s: counts down to the first timeout', async (protocol) => {
   const { sim, quorate, leader, student, pass } = await openPhones(protocol);
   const countFollowers = () =>
-    [...student.stores.viewStore.now.value.narration.members.values()].filter(
-      ({ role }) => role === followerRole,
+    [...student.stores.viewStore.now.value.narration.nodeTable.values()].filter(
+      ({ observation }) => observation?.role === followerRole,
     ).length;
   await pass(10_000);
-  const followerRole = student.stores.viewStore.now.value.narration.members.get(student.id)?.role;
+  const followerRole = student.stores.viewStore.now.value.narration.nodeTable.get(student.id)?.observation
+    ?.role;
   // After a crash or a cut, ZAB's followers would not wait.
   await sim.waitFor(quorate.byzantine.add(leader.id, 'silent'));
   await sim.waitFor(quorate.reveal(leader.id));

@@ -1,10 +1,11 @@
 import { beforeEach, expect, test } from 'vitest';
+import { omitUnknown } from '../../../testing/api-fixtures.js';
 import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
 import { createTabStores } from '../../../testing/live/stores.js';
 import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
 import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
-import { findLeaders } from '../../cluster/state/narration/current-state.js';
+import { listClaimants } from '../../room/observation/nodes/leader.js';
 import { parseSentenceMarkup } from '../../ui/text/sentence.js';
 import { byzantine } from '../../workbench/byzantine/feature.js';
 import { features } from '../../workbench/feature.js';
@@ -31,10 +32,16 @@ async function start(protocol: string, tabs: number) {
   await app.host('Ada');
   const stores = createTabStores(app);
   await app.sim.waitFor(app.quorate.start({ protocol, options: getChosenOptions(protocol) }));
-  await advanceTimeUntilFound('all nodes run', () => narrationOf(stores).members.size === tabs);
+  await advanceTimeUntilFound(
+    'all nodes run',
+    () => omitUnknown(narrationOf(stores).nodeTable).size === tabs,
+  );
   if (getProtocolKind(stores.cluster) === 'log')
-    await advanceTimeUntilFound('a leader is elected', () => findLeaders(narrationOf(stores)).length === 1);
-  const [leader = ''] = findLeaders(narrationOf(stores));
+    await advanceTimeUntilFound(
+      'a leader is elected',
+      () => listClaimants(narrationOf(stores).nodeTable).length === 1,
+    );
+  const [leader = ''] = listClaimants(narrationOf(stores).nodeTable);
   return { app, stores, leader, others: app.sim.tabs.filter(({ id }) => id !== leader) };
 }
 
@@ -101,7 +108,7 @@ test('a command that commits after its first log entry was overwritten is descri
   await sim.waitFor(quorate.faults.set(createPartitionFaults([leader], ids, [])));
   stores.commands.act(() => old.quorate.broadcast('bulgogi'));
   await advanceTimeUntilFound('a new leader is elected', () =>
-    ids.includes(findLeaders(narrationOf(stores))[0] ?? ''),
+    ids.includes(listClaimants(narrationOf(stores).nodeTable)[0] ?? ''),
   );
   await sim.waitFor((others[0] ?? sim.host).quorate.broadcast('pizza'));
   await sim.waitFor(quorate.speed.set(1 / 20));

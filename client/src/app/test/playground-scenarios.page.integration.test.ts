@@ -7,8 +7,8 @@ import type { Json } from '../../api/types.js';
 import { yieldToEventLoop } from '../../browser/event-loop.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
-import { findLeaders } from '../../cluster/state/narration/current-state.js';
 import { startElection } from '../../course/raft/elections.js';
+import { listClaimants } from '../../room/observation/nodes/leader.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getPicture } from '../../workbench/picture/use-picture.js';
 import { reducers } from '../../workbench/reducers.js';
@@ -188,7 +188,7 @@ test.each([
 ])('%s: the drawn log identifies no-ops', async (protocol, expected) => {
   const { stage, stores } = await openStage(protocol, protocol === 'raft' ? { leaderNoOp: 'always' } : {});
   await stage.setSpeed(1);
-  await stage.submit(findLeaders(stores.viewStore.now.value.narration)[0] ?? '', 'pizza');
+  await stage.submit(listClaimants(stores.viewStore.now.value.narration.nodeTable)[0] ?? '', 'pizza');
   await stage.sleep(1_000);
   expect(readLog(stores, stage.status.voters[0])).toEqual(expected);
 });

@@ -8,8 +8,8 @@ import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtua
 import { simulatedRoomCode } from '../../../testing/simulated-room/simulated-room.js';
 import { Stage } from '../../activities/stage/stage.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
-import { findLeaders } from '../../cluster/state/narration/current-state.js';
 import type { TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
+import { listClaimants } from '../../room/observation/nodes/leader.js';
 import { type Action, isActionAvailable } from '../../workbench/actions/action.js';
 import { replaySlowly } from '../../workbench/actions/run-actions.js';
 import { hasSharedWork, switchProtocol } from '../../workbench/frame/ProtocolMenu.js';
@@ -54,10 +54,13 @@ async function openScreen(
   await app.sim.waitFor(quorate.start({ protocol, voters, options: getChosenOptions(protocol) }));
   await app.sim.waitFor(quorate.speed.set(1 / 20));
   await advanceTimeUntilFound('all nodes are running', () =>
-    voters.every((id) => narrationOf(stores).members.has(id)),
+    voters.every((id) => narrationOf(stores).nodeTable.get(id)?.kind === 'up'),
   );
   if (getProtocolKind(stores.cluster) === 'log')
-    await advanceTimeUntilFound('a leader is elected', () => findLeaders(narrationOf(stores)).length === 1);
+    await advanceTimeUntilFound(
+      'a leader is elected',
+      () => listClaimants(narrationOf(stores).nodeTable).length === 1,
+    );
   return stores;
 }
 
@@ -98,11 +101,11 @@ test.each(isFull ? ['raft', 'multi-paxos', 'zab'] : ['raft'])(
   '%s: another leader is elected after its menu has crashed the leader',
   async (protocol) => {
     const stores = await openScreen(protocol, 4);
-    const [leader] = findLeaders(narrationOf(stores));
+    const [leader] = listClaimants(narrationOf(stores).nodeTable);
     await press(stores, crashOrRestart(getMember(stores, leader)));
     expect(await waitForEvent(stores, 'crashed')).toMatchObject({ nodes: [leader] });
     await advanceTimeUntilFound('another node leads', () =>
-      findLeaders(narrationOf(stores)).some((node) => node !== leader),
+      listClaimants(narrationOf(stores).nodeTable).some((node) => node !== leader),
     );
   },
 );
@@ -110,9 +113,14 @@ test.each(isFull ? ['raft', 'multi-paxos', 'zab'] : ['raft'])(
 test('firing a follower’s election timer makes it the leader, and leaves the run running', async () => {
   const stores = await openScreen('raft', 3);
   await vi.advanceTimersByTimeAsync(3_000);
-  const follower = stores.roster.nodes.value.find((id) => !findLeaders(narrationOf(stores)).includes(id));
+  const follower = stores.roster.nodes.value.find(
+    (id) => !listClaimants(narrationOf(stores).nodeTable).includes(id),
+  );
   await press(stores, expireTimer(follower ?? '', 'election'));
-  await advanceTimeUntilFound('it leads', () => findLeaders(narrationOf(stores)).join() === follower);
+  await advanceTimeUntilFound(
+    'it leads',
+    () => listClaimants(narrationOf(stores).nodeTable).join() === follower,
+  );
   expect(stores.cluster.readStatus().paused).toBe(false);
 });
 
@@ -120,15 +128,18 @@ test('the on-screen headline reports that the leader is not responding when its 
   const stores = await openScreen('raft', 5);
   const app = connectionOf(stores);
   const phone = app.sim.tab(1);
-  if (findLeaders(narrationOf(stores))[0] !== phone.id)
+  if (listClaimants(narrationOf(stores).nodeTable)[0] !== phone.id)
     await app.sim.waitFor(app.quorate.transferLeadership(phone.id));
   // A frozen node would not report that it has become the leader.
   await advanceTimeUntilFound(
     'the phone is the leader',
-    () => findLeaders(narrationOf(stores)).join() === phone.id,
+    () => listClaimants(narrationOf(stores).nodeTable).join() === phone.id,
   );
   phone.freeze();
-  await advanceTimeUntilFound('another node is elected', () => findLeaders(narrationOf(stores)).length === 2);
+  await advanceTimeUntilFound(
+    'another node is elected',
+    () => listClaimants(narrationOf(stores).nodeTable).length === 2,
+  );
   await advanceTimeUntilFound('the headline reports the silence', () =>
     chooseHeadline(stores)?.text.includes(' is not responding.'),
   );
@@ -147,7 +158,7 @@ test('an almost stopped clock and a partition make the old leader serve a stale 
   const stores = await openScreen('multi-paxos', 3);
   const { sim, quorate } = connectionOf(stores);
   await sim.waitFor(quorate.speed.set(1 / 40));
-  const leader = getMember(stores, findLeaders(narrationOf(stores))[0]);
+  const leader = getMember(stores, listClaimants(narrationOf(stores).nodeTable)[0]);
   const writer = getMember(
     stores,
     stores.roster.nodes.value.find((id) => id !== leader.id),
@@ -185,11 +196,11 @@ test('the Paxos timeline shows both phases of an interrupted proposal and of the
 
 test('cutting its links replaces a leader that ignores remote commands', async () => {
   const stores = await openScreen('raft', 5);
-  const [leader] = findLeaders(narrationOf(stores));
+  const [leader] = listClaimants(narrationOf(stores).nodeTable);
   pranks.disobey(connectionOf(stores).sim.tabs.find(({ id }) => id === leader) ?? expect.fail('no leader'));
   await press(stores, cutOrRestoreLinks(getMember(stores, leader)));
   await advanceTimeUntilFound('another node leads', () =>
-    findLeaders(narrationOf(stores)).some((node) => node !== leader),
+    listClaimants(narrationOf(stores).nodeTable).some((node) => node !== leader),
   );
 });
 
@@ -239,7 +250,10 @@ async function openGroupScreen(): Promise<Stores> {
   await sim.waitFor(quorate.groups.split(4));
   await sim.waitFor(quorate.groups.start({ kind: 'protocol', protocol: 'raft', options: {} }));
   await vi.advanceTimersByTimeAsync(2_000);
-  await advanceTimeUntilFound('the group has a leader', () => findLeaders(narrationOf(stores)).length === 1);
+  await advanceTimeUntilFound(
+    'the group has a leader',
+    () => listClaimants(narrationOf(stores).nodeTable).length === 1,
+  );
   return stores;
 }
 

@@ -1,11 +1,12 @@
 import { beforeEach, expect, test } from 'vitest';
+import { omitUnknown } from '../../../testing/api-fixtures.js';
 import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
 import { createTabStores } from '../../../testing/live/stores.js';
 import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { getLobbyText } from '../../classroom/lobby/lobby-text.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
 import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
-import { findLeaders } from '../../cluster/state/narration/current-state.js';
+import { listClaimants } from '../../room/observation/nodes/leader.js';
 import { parseSentenceMarkup } from '../../ui/text/sentence.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getPicture } from '../../workbench/picture/use-picture.js';
@@ -19,10 +20,10 @@ async function start(protocol: string, tabs: number, options = getChosenOptions(
   const stores = createTabStores(app);
   const narration = () => stores.viewStore.now.value.narration;
   await app.sim.waitFor(app.quorate.start({ protocol, options }));
-  await advanceTimeUntilFound('all nodes run', () => narration().members.size === tabs);
+  await advanceTimeUntilFound('all nodes run', () => omitUnknown(narration().nodeTable).size === tabs);
   if (getProtocolKind(stores.cluster) === 'log')
-    await advanceTimeUntilFound('there is a leader', () => findLeaders(narration())[0]);
-  const [leader = ''] = findLeaders(narration());
+    await advanceTimeUntilFound('there is a leader', () => listClaimants(narration().nodeTable)[0]);
+  const [leader = ''] = listClaimants(narration().nodeTable);
   const others = app.sim.tabs.flatMap(({ id }) => (id === leader ? [] : id));
   const waitForHeadline = (pattern: RegExp) =>
     advanceTimeUntilFound(`the headline matches ${pattern}`, () => {

@@ -12,8 +12,8 @@ import type { EventLogItem } from './view-state/state.js';
  * reducers interpret only the trace format that all protocols share, and take these rules as an argument.
  */
 export type TraceRules = EventLogRules & {
-  /** The role that the protocol reports for its leader. Absent if it has no leader. */
-  readonly leaderRole?: string;
+  /** True if the protocol elects a leader, so that the timeline shows its elections. */
+  readonly hasLeader?: true;
   /**
    * Returns whether two log entries with the same request show that the client has retried it. Absent if a
    * retry creates no second entry.

@@ -226,7 +226,8 @@ function significantFields({
   const { role, epoch, leader, lastIndex, commitIndex, appliedIndex, voters, incoming, learners } =
     observation;
   const fields = [role, epoch, leader, lastIndex, commitIndex, appliedIndex, voters, incoming, learners];
-  return [run, applied, decided, tally, timeoutScale, hasPendingRequest(observation), ...fields];
+  const details = [hasPendingRequest(observation), observation.detail['suspects']];
+  return [run, applied, decided, tally, timeoutScale, ...details, ...fields];
 }
 
 /** A node is idle once its events have only repeated earlier ones for this many real ms. */

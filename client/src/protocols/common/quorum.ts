@@ -1,23 +1,8 @@
 import type { NodeId } from '@quorate/protocols/core';
-import { getAvailability, isNodeUp } from '../../api/availability.js';
 import { listReachable } from '../../cluster/state/narration/current-state.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import type { Episode, NarratedRun, Progress } from '../protocol-view.js';
 import { quorumText } from './text.js';
-
-/** How long a new run may take to restart a node that has crashed in the previous one, in real ms. */
-const restartMs = 2_000;
-
-/** Returns whether a voter's tab is up, but this page does not know the state of its node yet. */
-export function isAwaitingReports({ quorum, state, tabOf, nowMs }: NarratedRun): boolean {
-  const isNew =
-    state.narration.committed.size === 0 && nowMs - (state.clock.segments[0]?.localMs ?? nowMs) < restartMs;
-  return quorum.voters.some((voter) => {
-    const [tab, member] = [tabOf(voter), state.narration.members.get(voter)];
-    if (isNew && tab && getAvailability(tab) === 'crashed') return !member?.hasReportedCrash;
-    return member === undefined && (tab === undefined || isNodeUp(tab));
-  });
-}
 
 /** Counts the voters whose votes a node can collect, including its own. */
 export function countSupporters(
@@ -47,11 +32,12 @@ export function describeMissingQuorum(
 ): Progress | null {
   const text = quorumText.value;
   const { voters, needed } = run.quorum;
+  const { nodeTable } = run.state.narration;
   const isFaulty = (node: NodeId): boolean =>
-    run.state.narration.members.get(node)?.isUp !== true || episode.withholding.includes(node);
+    nodeTable.get(node)?.kind !== 'up' || episode.withholding.includes(node);
   const most = Math.max(0, ...voters.map((node) => countSupporters(run, episode, node)));
   const able = voters.filter((node) => hasQuorum(run, episode, node)).length;
-  if (able >= (isAllToAll ? needed : 1) || isAwaitingReports(run)) return null;
+  if (able >= (isAllToAll ? needed : 1)) return null;
   const faulty = voters.filter(isFaulty);
   const waiting = command === null ? null : quoteUserText(command);
   if (voters.length - faulty.length >= needed)
@@ -65,7 +51,7 @@ export function describeMissingQuorum(
     .filter(isElsewhere)
     .every((node) => isFaulty(node) && !episode.withholding.includes(node));
   // This page cannot determine whether the others have failed or its own network has.
-  if (isAlone && faulty.some((node) => run.wasSilent(node)))
+  if (isAlone && faulty.some((node) => nodeTable.get(node)?.kind === 'silent'))
     return { stage: 'blocked', text: text.unreachable(null), why: text.aloneWhy };
   return {
     stage: 'blocked',
@@ -78,7 +64,7 @@ export function describeMissingQuorum(
 export function describeMinority(run: NarratedRun, node: NodeId): Progress | null {
   const { voters, needed } = run.quorum;
   const reached = listReachable(run.state.narration, node, voters).length;
-  if (reached >= needed || isAwaitingReports(run)) return null;
+  if (reached >= needed) return null;
   return {
     stage: 'blocked',
     text: quorumText.value.unreachable(node === run.self ? null : run.name(node)),

@@ -1,13 +1,15 @@
 import { computed } from '@preact/signals';
 import type { NodeId } from '@quorate/protocols/core';
-import { findLeaders } from '../../cluster/state/narration/current-state.js';
+import { listCurrentStates } from '../../cluster/state/narration/current-state.js';
 import { withNote } from '../../cluster/state/narration/narration.js';
 import type { TraceRules } from '../../cluster/state/trace-rules.js';
+import { findLeader } from '../../room/observation/nodes/leader.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
 import { describeSubmission } from '../common/log/describe.js';
 import { logText } from '../common/log/text.js';
 import { combineText } from '../protocol-text.js';
 import type {
+  DisplayedRun,
   Episode,
   ExplainedSentence,
   NarratedRun,
@@ -22,7 +24,7 @@ import { customText } from './text.js';
 const onlyRepeats = { kind: 'retries', keys: ['id', 'value'] } as const;
 
 const trace: TraceRules = {
-  leaderRole: 'leader',
+  hasLeader: true,
   mergeRules: {
     'note:request': onlyRepeats,
     'note:reply': onlyRepeats,
@@ -68,15 +70,15 @@ function describeRun(run: NarratedRun, { sinceMs }: Episode): Progress {
   const isLatest = note !== undefined && (progress === undefined || note.seenMs >= progress.seenMs);
   const failure = isLatest ? describeFailure(run, note.node) : null;
   if (failure !== null) return { ...failure, stage: 'blocked' };
-  const up = [...narration.members.values()].filter(({ isUp }) => isUp).length;
+  const up = listCurrentStates(narration).length;
   const running = text.running(up, run.quorum.voters.length);
   const request = narration.notes.findLast(({ code }) => code === 'request');
   if (request !== undefined && request.seenMs >= Math.max(sinceMs, progress?.seenMs ?? 0)) {
     const submission = { author: request.node, text: String(request.data['value']) };
     return { stage: 'working', text: describeSubmission(run, submission), why: running };
   }
-  const [leader] = findLeaders(narration);
-  if (leader === undefined) return { stage: 'changed', text: running, why: '' };
+  const leader = findLeader(narration.nodeTable);
+  if (leader === null) return { stage: 'changed', text: running, why: '' };
   const elected = logText.value.leader.is(run.name(leader), run.text.wording.leader);
   return { stage: 'changed', text: elected, why: running };
 }
@@ -86,7 +88,7 @@ function describeRun(run: NarratedRun, { sinceMs }: Episode): Progress {
  * Returns null if there is none.
  */
 function describeFailure(
-  { state, quorum, nameOf }: NarratedRun,
+  { state, quorum, nameOf }: DisplayedRun,
   node: NodeId,
   code: 'program-failed' | 'rule-violated' = 'program-failed',
 ): ExplainedSentence | null {
@@ -100,7 +102,7 @@ function isFieldHidden(name: string, isRunning: boolean): boolean {
 }
 
 /** Lists each node's latest error, its outputs and its state. */
-function listStored(run: NarratedRun): readonly StoredTable[] {
+function listStored(run: DisplayedRun): readonly StoredTable[] {
   const { voters } = run.quorum;
   return voters.map((id) => {
     const node = run.state.nodes.get(id);

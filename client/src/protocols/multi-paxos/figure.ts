@@ -1,5 +1,5 @@
-import { findLatestLedEpoch } from '../../cluster/state/narration/current-state.js';
 import type { Detail } from '../../figure/parts/details.js';
+import { findLatestLedEpoch } from '../../room/observation/nodes/leader.js';
 import {
   countTowardsQuorum,
   countVotes,
@@ -83,6 +83,6 @@ function describeLease(
   const text = labelsText.value;
   if (leases.heldUntilMs <= clusterMs)
     return leases.grantedUntilMs > clusterMs ? { text: text.grantedLease } : undefined;
-  const isReplaced = findLatestLedEpoch(state.narration) > observation.epoch;
+  const isReplaced = findLatestLedEpoch(state.narration.nodeTable) > observation.epoch;
   return { text: text.holdsLease, tone: isReplaced ? 'fault' : 'plain', isBold: true };
 }

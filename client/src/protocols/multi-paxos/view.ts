@@ -1,5 +1,6 @@
-import { findLeaders, listReachable } from '../../cluster/state/narration/current-state.js';
-import type { Narration } from '../../cluster/state/narration/narration-state.js';
+import { listReachable } from '../../cluster/state/narration/current-state.js';
+import type { KnownNarration } from '../../cluster/state/narration/narration-state.js';
+import { findLeader } from '../../room/observation/nodes/leader.js';
 import { joinSentences } from '../../ui/text/sentence.js';
 import { ballotFamilyText } from '../common/ballots.text.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline-rules.js';
@@ -9,7 +10,7 @@ import type { Episode, NarratedRun, ProtocolView } from '../protocol-view.js';
 import { multiPaxosFigure } from './figure.js';
 import { multiPaxosText } from './text.js';
 
-function findLeaderChange(narration: Narration): LeaderChange<'phase-1'> | null {
+function findLeaderChange(narration: KnownNarration): LeaderChange<'phase-1'> | null {
   const found = findNodesInRole(narration, 'preparing');
   // A ballot has one proposer.
   return found && { ...found, nodes: found.nodes.slice(0, 1), step: 'phase-1', overridesLeader: false };
@@ -18,7 +19,7 @@ function findLeaderChange(narration: Narration): LeaderChange<'phase-1'> | null 
 /** Says why a proposer cannot win: it has too few links, or the other nodes still have a leader. */
 function explainRejectedProposer(run: NarratedRun, episode: Episode, step?: 'phase-1'): string | null {
   const { narration } = run.state;
-  const [leader = ''] = findLeaders(narration);
+  const leader = findLeader(narration.nodeTable) ?? '';
   const [proposer] = findLeaderChange(narration)?.nodes ?? [];
   if (proposer === undefined) return null;
   const minority = step && describeMinority(run, proposer);
@@ -34,7 +35,6 @@ export const multiPaxosView: ProtocolView = createLogView({
   text: multiPaxosText,
   sharedText: ballotFamilyText,
   trace: {
-    leaderRole: 'leading',
     // A new leader proposes an accepted value again in the same slot.
     isRetry: (one, other) => one.index !== other.index,
     mergeRules: {

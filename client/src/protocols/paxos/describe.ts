@@ -1,16 +1,17 @@
+import { listCurrentStates } from '../../cluster/state/narration/current-state.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
-import { describeMinority, describeMissingQuorum, isAwaitingReports } from '../common/quorum.js';
+import { describeMinority, describeMissingQuorum } from '../common/quorum.js';
 import { eventText } from '../common/text.js';
 import type { Episode, ExplainedSentence, NarratedRun, Progress } from '../protocol-view.js';
 import { getPaxosNodeState, isSamePaxosValue, type PaxosNodeState } from './ballots.js';
 import { ballotsText } from './text.js';
 
-/** Describes the chosen value, or the progress towards one. Returns null if that depends on a missing report. */
-export function describePaxos(given: NarratedRun, episode: Episode): Progress | null {
+/** Describes the chosen value, or the progress towards one. */
+export function describePaxos(given: NarratedRun, episode: Episode): Progress {
   const text = ballotsText.value.headline;
-  const { members } = given.state.narration;
+  const { narration } = given.state;
   const states = new Map(
-    [...members].flatMap(([node, { observation }]) =>
+    [...narration.nodeTable].flatMap(([node, { observation }]) =>
       observation ? [[node, getPaxosNodeState(observation)]] : [],
     ),
   );
@@ -18,7 +19,9 @@ export function describePaxos(given: NarratedRun, episode: Episode): Progress | 
   const voters = given.quorum.voters.filter((node) => states.get(node)?.isAcceptor !== false);
   const [needed = given.quorum.needed] = voters.flatMap((node) => states.get(node)?.quorum ?? []);
   const run = { ...given, quorum: { voters, needed } };
-  const acceptors = voters.flatMap((node) => (members.get(node)?.isUp && states.get(node)) || []);
+  const acceptors = voters.flatMap(
+    (node) => (narration.nodeTable.get(node)?.kind === 'up' && states.get(node)) || [],
+  );
   const accepted = acceptors.flatMap((each) => each.accepted ?? []).sort((a, b) => b.ballot - a.ballot);
   const [chosen] = [...states.values()].flatMap((each) => each.chosen ?? []);
   if (chosen !== undefined) {
@@ -31,11 +34,10 @@ export function describePaxos(given: NarratedRun, episode: Episode): Progress | 
       why: explainContest(run, chosen.by) ?? text.chosenWhy(votes, voters.length),
     };
   }
-  if (isAwaitingReports(given)) return null;
   const blocked = describeMissingQuorum(run, episode, episode.ownCommand);
   if (blocked !== null) return blocked;
-  const proposers = [...members]
-    .filter(([, { isUp, role }]) => isUp && (role === 'preparing' || role === 'proposing'))
+  const proposers = listCurrentStates(narration)
+    .filter(([, { role }]) => role === 'preparing' || role === 'proposing')
     .sort(([, a], [, b]) => b.epoch - a.epoch)
     .map(([node]) => node);
   const [proposer, preempted] = proposers.filter((node) => !episode.withholding.includes(node));
@@ -75,7 +77,7 @@ function describeBallot(
   preempted: string | undefined,
 ): ExplainedSentence {
   const [events, text, of] = [eventText.value, ballotsText.value.headline, quorum.voters.length];
-  const { role, epoch: ballot = 0 } = narration.members.get(proposer) ?? {};
+  const { role, epoch: ballot = 0 } = narration.nodeTable.get(proposer)?.observation ?? {};
   const proposal = narration.events.findLast(
     (event) => event.kind === 'proposes' && event.node === proposer && event.epoch === ballot,
   );

@@ -4,9 +4,10 @@ import type {
   SequenceNumberPhase,
   SequenceNumberProgress,
 } from '@quorate/protocols/core';
-import { findLatestLedEpoch } from '../../cluster/state/narration/current-state.js';
-import type { Narration } from '../../cluster/state/narration/narration-state.js';
+import { listCurrentStates } from '../../cluster/state/narration/current-state.js';
+import type { KnownNarration } from '../../cluster/state/narration/narration-state.js';
 import type { TraceRules } from '../../cluster/state/trace-rules.js';
+import { findLatestLedEpoch } from '../../room/observation/nodes/leader.js';
 import type { CommandInVoting } from '../common/log/headline-rules.js';
 import type { NarratedRun } from '../protocol-view.js';
 import { sequencesText } from './text.js';
@@ -18,7 +19,7 @@ export function describeLoneViewChange({
   self,
   name,
 }: NarratedRun): string | null {
-  const running = Object.fromEntries([...state.narration.members].filter(([, { isUp }]) => isUp));
+  const running = Object.fromEntries([...state.narration.nodeTable].filter(([, { kind }]) => kind === 'up'));
   const alone = voters.filter((id) => findPrimaryDuringLoneViewChange(voters, running, id) !== null);
   if (alone.length === 0) return null;
   const text = sequencesText.value;
@@ -51,12 +52,10 @@ export function findPrimaryDuringLoneViewChange(
  * sequence number. If proposals conflict, the one with the most PREPARE messages is used. If replicas report different
  * counts, the lowest is used.
  */
-export function computePbftPrepareProgress(narration: Narration): readonly CommandInVoting[] {
-  const { proposals, members } = narration;
-  const view = findLatestLedEpoch(narration);
-  const shown = [...members.values()].flatMap(({ isUp, observation }) =>
-    isUp && observation?.slots !== undefined ? [observation.slots] : [],
-  );
+export function computePbftPrepareProgress(narration: KnownNarration): readonly CommandInVoting[] {
+  const { proposals, nodeTable } = narration;
+  const view = findLatestLedEpoch(nodeTable);
+  const shown = listCurrentStates(narration).flatMap(([, { slots }]) => slots ?? []);
   const executed = Math.max(0, ...shown.map((slots) => slots.executed));
   const found = new Map<number, CommandInVoting>();
   for (const { sequence, epoch, digest, commands, seenMs } of proposals.values()) {

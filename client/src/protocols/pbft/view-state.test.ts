@@ -2,9 +2,9 @@ import { emptyLogObservation, type Observation, type SequenceNumberPhase } from 
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { describe, expect, it } from 'vitest';
 import { getNodeAppearance } from '../../cluster/state/membership/member.js';
-import { findLatestLedEpoch, findLeaders } from '../../cluster/state/narration/current-state.js';
 import { applyEventsToViewState } from '../../cluster/state/view-state/reduce.js';
 import { emptyViewState } from '../../cluster/state/view-state/state.js';
+import { findLatestLedEpoch, listClaimants } from '../../room/observation/nodes/leader.js';
 import { protocolViews } from '../registry.js';
 
 type Given = Partial<Observation> & { readonly phase?: SequenceNumberPhase };
@@ -51,18 +51,17 @@ describe('display of PBFT views', () => {
       votes: { b: 'yes' },
     } as const;
     const view = viewOf(state('a', { role: 'primary' }), state('b', asks), state('c', {}));
-    const known = { tab: undefined, isCut: false, ledEpoch: findLatestLedEpoch(view.narration) };
-    expect(getNodeAppearance({ ...known, node: view.nodes.get('a') })).toBe('leader');
-    expect(getNodeAppearance({ ...known, node: view.nodes.get('b') })).toBe('candidate');
+    expect(getNodeAppearance(view.narration.nodeTable, 'a', false)).toBe('leader');
+    expect(getNodeAppearance(view.narration.nodeTable, 'b', false)).toBe('candidate');
   });
 
   it('calls the primary stale only once a second node has reached the view of its rival', () => {
     const claim = { role: 'primary', epoch: 9, leader: 'b' };
     const reports = [state('a', { role: 'primary' }), state('b', claim), state('c', {})];
-    const alone = viewOf(...reports).narration;
-    expect([findLatestLedEpoch(alone), findLeaders(alone)]).toEqual([0, ['a', 'b']]);
-    const followed = viewOf(...reports, state('c', { ...claim, role: 'backup' })).narration;
-    expect([findLatestLedEpoch(followed), findLeaders(followed)]).toEqual([9, ['b', 'a']]);
+    const alone = viewOf(...reports).narration.nodeTable;
+    expect([findLatestLedEpoch(alone), listClaimants(alone)]).toEqual([0, ['a', 'b']]);
+    const followed = viewOf(...reports, state('c', { ...claim, role: 'backup' })).narration.nodeTable;
+    expect([findLatestLedEpoch(followed), listClaimants(followed)]).toEqual([9, ['b', 'a']]);
   });
 });
 

@@ -1,6 +1,7 @@
 import type { QuorumConfig } from '../../cluster/state/membership/voters.js';
-import { findLeaders } from '../../cluster/state/narration/current-state.js';
-import type { Narration } from '../../cluster/state/narration/narration-state.js';
+import { findEpoch, listCurrentStates } from '../../cluster/state/narration/current-state.js';
+import type { KnownNarration } from '../../cluster/state/narration/narration-state.js';
+import { findLeader } from '../../room/observation/nodes/leader.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline-rules.js';
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
@@ -9,12 +10,12 @@ import { computePbftPrepareProgress, describeLoneViewChange, logPhaseChange } fr
 import { pbftText } from './text.js';
 
 function findLeaderChange(
-  narration: Narration,
+  narration: KnownNarration,
   { voters, needed }: QuorumConfig,
 ): LeaderChange<'view-change'> | null {
   const found = findNodesInRole(narration, 'view-change');
-  const primaryView = narration.members.get(findLeaders(narration)[0] ?? '')?.epoch ?? -1;
-  const changing = [...narration.members].filter(([, { isUp, role }]) => isUp && role === 'view-change');
+  const primaryView = findEpoch(narration, findLeader(narration.nodeTable));
+  const changing = listCurrentStates(narration).filter(([, { role }]) => role === 'view-change');
   // A faulty primary keeps its role while it is being replaced, which is certain once f + 1 replicas have left its view.
   const left = changing.filter(([, { epoch }]) => epoch > primaryView);
   const overridesLeader = left.length > voters.length - needed;
@@ -24,7 +25,6 @@ function findLeaderChange(
 export const pbftView: ProtocolView = createLogView({
   text: pbftText,
   trace: {
-    leaderRole: 'primary',
     loggedRoles: ['primary', 'backup'],
     mergeRules: {
       'role:backup': { kind: 'followers', keys: ['leader'] },

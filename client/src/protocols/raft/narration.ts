@@ -1,7 +1,8 @@
 import type { NodeId } from '@quorate/protocols/core';
 import type { QuorumConfig } from '../../cluster/state/membership/voters.js';
-import { findLatestLedEpoch, findLeaders } from '../../cluster/state/narration/current-state.js';
-import type { Narration } from '../../cluster/state/narration/narration-state.js';
+import { findEpoch, listCurrentStates } from '../../cluster/state/narration/current-state.js';
+import type { KnownNarration, Narration } from '../../cluster/state/narration/narration-state.js';
+import { findLatestLedEpoch, findLeader } from '../../room/observation/nodes/leader.js';
 import { joinSentences } from '../../ui/text/sentence.js';
 import { findNodesInRole, type HeadlineRules, type LeaderChange } from '../common/log/headline-rules.js';
 import { hasQuorum } from '../common/quorum.js';
@@ -20,7 +21,7 @@ export const raftHeadlineRules: HeadlineRules<RaftElectionStep> = {
       return preVote && { ...preVote, step: 'pre-vote', overridesLeader: false };
     }
     // An election in a newer term overrides a node that still reports itself as leader, such as a locked phone.
-    const leaderTerm = narration.members.get(findLeaders(narration)[0] ?? '')?.epoch ?? 0;
+    const leaderTerm = findEpoch(narration, findLeader(narration.nodeTable));
     const change = { ...election, overridesLeader: election.epoch > leaderTerm };
     const transfer = narration.notes.findLast(({ code }) => code === 'timeout-now');
     if (transfer?.data['term'] === election.epoch - 1 && election.nodes.includes(transfer.node))
@@ -46,16 +47,16 @@ export const raftHeadlineRules: HeadlineRules<RaftElectionStep> = {
  * false until some node has answered a RequestVote, so that a class can predict the result.
  */
 function isSplitVote(
-  { members, notes }: Narration,
+  { nodeTable, notes }: KnownNarration,
   { voters, needed }: QuorumConfig,
   { nodes: candidates, epoch: term }: Pick<LeaderChange, 'nodes' | 'epoch'>,
 ): boolean {
   if (!notes.some(({ code, data }) => code.startsWith('vote-') && data['term'] === term)) return false;
   const voteOf = (node: NodeId) => {
-    const observation = members.get(node)?.observation;
+    const observation = nodeTable.get(node)?.observation;
     return observation?.epoch === term ? (observation.detail['votedFor'] ?? null) : null;
   };
-  const undecided = voters.filter((node) => voteOf(node) === null && members.get(node)?.isUp !== false);
+  const undecided = voters.filter((node) => voteOf(node) === null && nodeTable.get(node)?.kind === 'up');
   const countVotes = (candidate: NodeId): number =>
     voters.filter((node) => voteOf(node) === candidate).length;
   return candidates.length > 1 && candidates.every((node) => countVotes(node) + undecided.length < needed);
@@ -67,9 +68,8 @@ function explainRemovedCandidate({ state: { narration }, status, name }: Narrate
   const hasDeposed = (node: NodeId): boolean =>
     narration.notes.some(({ code, data }) => code === 'stepped-down' && data['from'] === node);
   const [removed] =
-    [...narration.members].find(
-      ([node, { isUp, role }]) =>
-        isUp && role === 'candidate' && !status.voters.includes(node) && hasDeposed(node),
+    listCurrentStates(narration).find(
+      ([node, { role }]) => role === 'candidate' && !status.voters.includes(node) && hasDeposed(node),
     ) ?? [];
   return removed === undefined ? null : raftText.value.removedCandidate(name(removed));
 }
@@ -106,7 +106,7 @@ function explainElection({ state: { narration }, quorum, name }: NarratedRun): s
   const term = findNodesInRole(narration, 'candidate')?.epoch ?? 0;
   const refusal = listRefusals(narration).find(({ data }) => data['term'] === term);
   if (refusal) return raftText.value.refused(name(refusal.node), name(String(refusal.data['to'])));
-  const ledTerm = findLatestLedEpoch(narration);
+  const ledTerm = findLatestLedEpoch(narration.nodeTable);
   // A page that knows of no leader may only lack the history.
   return ledTerm > 0 && term - ledTerm - 1 > maxUsualFailures
     ? raftText.value.failedElections(term - ledTerm - 1, quorum.needed)

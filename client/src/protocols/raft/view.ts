@@ -8,7 +8,6 @@ export const raftView: ProtocolView = {
   ...createLogView({
     text: raftText,
     trace: {
-      leaderRole: 'leader',
       isRetry: () => true,
       loggedRoles: ['follower', 'pre-candidate', 'candidate', 'leader'],
       mergeRules: {

@@ -1,7 +1,7 @@
 import type { NodeId, Observation } from '@quorate/protocols/core';
-import { localToClusterTime } from '../../cluster/state/view-state/clock.js';
+import { listCurrentStates } from '../../cluster/state/narration/current-state.js';
 import { createBroadcastView } from '../common/broadcast/view.js';
-import type { Episode, NarratedRun, Progress, ProtocolView } from '../protocol-view.js';
+import type { NarratedRun, Progress, ProtocolView } from '../protocol-view.js';
 import { reliableText, suspicionText } from './text.js';
 
 const broadcastView = createBroadcastView({
@@ -20,16 +20,16 @@ const broadcastView = createBroadcastView({
 export const reliableView: ProtocolView = {
   ...broadcastView,
   describeRun(run, episode) {
-    const { broadcasts, members } = run.state.narration;
+    const { broadcasts, nodeTable } = run.state.narration;
     const latest = [...broadcasts.values()].at(-1);
     // A fault concerns only the failure detector if it follows a complete broadcast and spares the sender.
     const isOver =
       latest === undefined ||
-      (members.get(latest.origin)?.isUp &&
-        [...members.keys()].every(
+      (nodeTable.get(latest.origin)?.kind === 'up' &&
+        [...nodeTable.keys()].every(
           (node) => (latest.deliveredBy.get(node)?.seenMs ?? Infinity) < episode.sinceMs,
         ));
-    return (isOver && describeSuspicions(run, episode)) || broadcastView.describeRun(run, episode);
+    return (isOver && describeSuspicions(run)) || broadcastView.describeRun(run, episode);
   },
 };
 
@@ -40,22 +40,13 @@ export function getSuspects(observation: Observation | null | undefined): readon
 }
 
 /** Says who suspects whom. Returns null if no node is suspected. */
-function describeSuspicions(
-  { state, name, quorum, self }: NarratedRun,
-  { returned, sinceMs }: Episode,
-): Progress | null {
-  // A page that has just woken up still has the reports from before its sleep.
-  const currentSinceMs = returned.join() === self ? localToClusterTime(state.clock, sinceMs) : -Infinity;
+function describeSuspicions({ state: { narration }, name }: NarratedRun): Progress | null {
   const text = suspicionText.value;
   const toNames = (nodes: readonly NodeId[]) => nodes.map(name).sort();
   const groups = new Map<string, { observers: readonly NodeId[]; suspects: readonly NodeId[] }>();
-  for (const [id, { isUp, role, observation }] of state.narration.members) {
-    // A node that has just returned has no role until its next report.
-    if (!isUp || role === '' || (state.tracedUntilMs.get(id) ?? 0) < currentSinceMs) continue;
+  for (const [id, observation] of listCurrentStates(narration)) {
     // A node's report is untrusted, and could put any text in the headline.
-    const suspects = getSuspects(observation).filter(
-      (node) => state.nodes.has(node) || quorum.voters.includes(node),
-    );
+    const suspects = getSuspects(observation).filter((node) => narration.nodeTable.has(node));
     if (suspects.length === 0) continue;
     groups.set(suspects.join(), {
       suspects,

@@ -1,7 +1,8 @@
 import type { Observation } from '@quorate/protocols/core';
-import { findLeaders, listReachable } from '../../cluster/state/narration/current-state.js';
-import type { Narration } from '../../cluster/state/narration/narration-state.js';
+import { listCurrentStates, listReachable } from '../../cluster/state/narration/current-state.js';
+import type { KnownNarration } from '../../cluster/state/narration/narration-state.js';
 import type { NodeView } from '../../cluster/state/view-state/state.js';
+import { listClaimants } from '../../room/observation/nodes/leader.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline-rules.js';
 import { createLogView } from '../common/log/view.js';
 import { countSupporters, hasQuorum } from '../common/quorum.js';
@@ -14,16 +15,14 @@ function isAbandonedLeader({ role, leader }: Observation, running: readonly Obse
   return role === 'leading' && 2 * running.filter((node) => node.leader === leader).length < running.length;
 }
 
-function findLeaderChange(narration: Narration): LeaderChange<'discovery' | 'synchronization'> | null {
+function findLeaderChange(narration: KnownNarration): LeaderChange<'discovery' | 'synchronization'> | null {
   const found = findNodesInRole(narration, 'prospective-leader');
   // An epoch has one prospective leader.
   const node = found?.nodes[0];
   if (found === null || node === undefined) return null;
-  const phase = narration.members.get(node)?.observation?.detail['phase'];
+  const phase = narration.nodeTable.get(node)?.observation?.detail['phase'];
   const step = phase === 'synchronization' ? phase : 'discovery';
-  const running = [...narration.members.values()].flatMap(({ isUp, observation }) =>
-    isUp ? (observation ?? []) : [],
-  );
+  const running = listCurrentStates(narration).map(([, state]) => state);
   const leaders = running.filter(({ role }) => role === 'leading');
   const isReplacing = leaders.length > 0 && leaders.every((leader) => isAbandonedLeader(leader, running));
   return { step, nodes: [node], epoch: found.epoch, overridesLeader: isReplacing };
@@ -34,7 +33,8 @@ function findTimeoutMs({ id, observation, timers: { tick } }: NodeView, run: Nar
   const { narration, completed } = run.state;
   const leader = observation?.leader ?? '';
   // A follower whose link to the leader has closed does not wait.
-  const isLinked = run.wasSilent(leader) || listReachable(narration, id, [leader]).length > 0;
+  const isLinked =
+    narration.nodeTable.get(leader)?.kind === 'silent' || listReachable(narration, id, [leader]).length > 0;
   const lastMs = completed.findLast(
     ({ from, to, end, info }) =>
       from === leader && to === id && end === 'delivered' && info.kind !== 'Notification',
@@ -58,7 +58,7 @@ function explainBlockedElection(run: NarratedRun, episode: Episode): string | nu
       countSupporters(run, episode, node) > 0 &&
       listReachable(narration, node, able).length > 0,
   );
-  return unable.length > 0 && findLeaders(narration).length === 0
+  return unable.length > 0 && listClaimants(narration.nodeTable).length === 0
     ? zabText.value.blockedElection(unable.map(run.name))
     : null;
 }
@@ -66,7 +66,6 @@ function explainBlockedElection(run: NarratedRun, episode: Episode): string | nu
 export const zabView: ProtocolView = createLogView({
   text: zabText,
   trace: {
-    leaderRole: 'leading',
     isRetry: () => true,
     mergeRules: {
       'note:looking': { kind: 'reports', keys: ['reason'] },

@@ -6,7 +6,7 @@ import {
   type EvidenceRow,
   parseEquivocationPosition,
 } from '../../cluster/state/faults/evidence.js';
-import { findLeaders } from '../../cluster/state/narration/current-state.js';
+import { findLeader } from '../../room/observation/nodes/leader.js';
 import { Button } from '../../ui/Button.js';
 import { saveJson } from '../../ui/platform/save.js';
 import { redact } from '../../ui/redaction/redact.js';
@@ -189,7 +189,7 @@ export function EvidenceBanner() {
   const { kind, nodes } = getAccusedNodesAtDisplayedTime(stores);
   if (nodes.length === 0) return null;
   const { description, isRevealed } = describeAccusedNodes(stores);
-  const [leader = ''] = findLeaders(stores.viewStore.panels.value.narration);
+  const leader = findLeader(stores.viewStore.panels.value.narration.nodeTable) ?? '';
   const isPrimary = kind === 'signed' && isRevealed && nodes.includes(leader);
   return (
     <section class="panel evidence" aria-label={text.title}>

@@ -1,12 +1,13 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { slowMotionTransitMs } from '@quorate/runtime';
 import { getProtocolKind, toleratesByzantine } from '../../cluster/cluster.js';
-import { findLatestSubmission, findLeaders } from '../../cluster/state/narration/current-state.js';
+import { findLatestSubmission } from '../../cluster/state/narration/current-state.js';
 import type { AcceptedProposals } from '../../cluster/state/narration/proposals.js';
 import { localToClusterTime } from '../../cluster/state/view-state/clock.js';
 import { findSentContent } from '../../cluster/state/view-state/log-entries.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import type { ExplainedSentence, NarratedRun, Progress } from '../../protocols/protocol-view.js';
+import { findLeader } from '../../room/observation/nodes/leader.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { joinSentences } from '../../ui/text/sentence.js';
 import { type Announcement, listAnnouncements } from '../announcements.js';
@@ -19,7 +20,9 @@ import { behaviourText } from './text.js';
 /** Says who has turned Byzantine, and what that does to a command. It never names a node whose behaviour is secret. */
 export function listByzantineCauses(stores: Stores, run: NarratedRun): readonly Cause[] {
   const text = behaviourText.value;
-  const all = listAnnouncements(stores).filter(({ node }) => run.state.narration.members.get(node)?.isUp);
+  const all = listAnnouncements(stores).filter(
+    ({ node }) => run.state.narration.nodeTable.get(node)?.kind === 'up',
+  );
   const active = all.filter(({ ended }) => !ended);
   const nodes = [...new Set(active.map(({ node }) => node))];
   const ended = all
@@ -112,7 +115,7 @@ function explainAttack(
   const text = behaviourText.value;
   const { node, nodes, strategy, withholding, submittedMs } = attack;
   const { voters, needed } = run.quorum;
-  const { events, members } = run.state.narration;
+  const { events, nodeTable } = run.state.narration;
   // The messages so far concern the previous command if the user's own has not reached a node yet.
   const own = stores.commands.visibleLastMessage;
   const isPrevious = own?.outcome.type === 'waiting' && own.changedMs > submittedMs;
@@ -133,7 +136,7 @@ function explainAttack(
         ? text.forged
         : '');
   if (getProtocolKind(stores.cluster) !== 'log') return {};
-  const faulty = voters.filter((each) => nodes.includes(each) || members.get(each)?.isUp === false).length;
+  const faulty = voters.filter((each) => nodes.includes(each) || nodeTable.get(each)?.kind !== 'up').length;
   const limit =
     faulty > voters.length - needed ? text.limit(voters.length, voters.length - needed, faulty) : null;
   if (isDecided) {
@@ -181,7 +184,7 @@ function listAccusations(stores: Stores): readonly Cause[] {
 }
 
 function isLeading({ state }: NarratedRun, node: NodeId): boolean {
-  return findLeaders(state.narration)[0] === node;
+  return findLeader(state.narration.nodeTable) === node;
 }
 
 /** Maximum number of messages to compare. Later ones are retransmissions. */

@@ -83,10 +83,10 @@ export function switchProtocol(protocol: string): Action {
 /** Returns whether a new run could erase something that was submitted in a room with other people. */
 export function hasSharedWork({ cluster, room, roster, viewStore }: Stores): boolean {
   if (room === null || roster.tabs.filter(({ holder }) => !holder).length < 2) return false;
-  const { committed, uncommitted, broadcasts, events, members } = viewStore.now.value.narration;
+  const { committed, uncommitted, broadcasts, events, nodeTable } = viewStore.now.value.narration;
   return (
     // A page that has just opened does not know yet.
-    cluster.status.value.voters.every((node) => node === roster.self?.id || !members.has(node)) ||
+    cluster.status.value.voters.every((node) => node === roster.self?.id || !nodeTable.get(node)?.traced) ||
     committed.size + uncommitted.size + broadcasts.size > 0 ||
     events.some(({ kind }) => kind === 'proposes') ||
     getProtocolKind(cluster) === 'custom'

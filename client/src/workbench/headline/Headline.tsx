@@ -31,7 +31,7 @@ export function Headline({ replacement }: { readonly replacement?: string | unde
     <section class={isViolation ? 'headline violated' : 'headline'} aria-label={narrationText.value.title}>
       <div ref={ref} class="headline-text" aria-live="polite" aria-atomic="true">
         {text !== '' && (
-          <h1>
+          <h1 class={headline?.isWaiting && !isReplaced ? 'past' : undefined}>
             {/* A teacher hides an offensive word here. Friends would do so only by accident. */}
             <Sentence text={text} quote={(word) => (isAmongFriends ? word : <UserText text={word} />)} />
           </h1>

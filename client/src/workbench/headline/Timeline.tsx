@@ -1,3 +1,4 @@
+import { isSilentOutage } from '../../cluster/state/narration/current-state.js';
 import { classifyPartition } from '../../cluster/state/narration/cuts.js';
 import {
   computeLeadershipSpans,
@@ -9,7 +10,7 @@ import {
   convertTimeToTimelinePosition,
 } from '../../cluster/state/timeline/timeline-position.js';
 import { rootFontPx } from '../../ui/font.js';
-import { getNarratedRun, getQuorumConfig, getRunProtocolText } from '../run-protocol.js';
+import { getDisplayedRun, getQuorumConfig, getRunProtocolText } from '../run-protocol.js';
 import { type Stores, useStores } from '../stores/index.js';
 import { narrationText } from './text.js';
 import './timeline.css';
@@ -89,7 +90,7 @@ export function Timeline() {
 }
 
 /** Returns a label of two or three words for a set of cut links. */
-function getPartitionLabel(stores: Stores<'cluster' | 'roster'>, links: CutLinks): string {
+function getPartitionLabel(stores: Stores<'cluster' | 'roster' | 'viewStore'>, links: CutLinks): string {
   const { roster } = stores;
   const text = narrationText.value.timeline;
   const shape = classifyPartition(links, getQuorumConfig(stores).voters);
@@ -125,15 +126,16 @@ export function getTimelineEventLabel(
   if (event === undefined) return '';
   if (event.kind === 'cut') return getPartitionLabel(stores, event.links);
   const { wording } = getRunProtocolText(stores.cluster);
-  const { nameOf, wasSilent } = getNarratedRun(stores);
+  const { nameOf } = getDisplayedRun(stores);
+  const { narration } = stores.viewStore.timelineView.value;
   const text = eventText.value.labels;
   switch (event.kind) {
     case 'elected':
       return wording.electedLabel(nameOf(event.node));
     case 'crashed':
-      return text[event.nodes.some((node) => wasSilent(node, event.atMs)) ? 'silent' : 'crashed'](
-        event.nodes.map(nameOf),
-      );
+      return text[
+        event.nodes.some((node) => isSilentOutage(narration, node, event.atMs)) ? 'silent' : 'crashed'
+      ](event.nodes.map(nameOf));
     case 'restarted':
       return text[event.isReconnection ? 'reconnected' : 'restarted'](nameOf(event.node));
     case 'committed':

@@ -1,13 +1,11 @@
-import { evictOldest, type NodeId } from '@quorate/protocols/core';
-import { anyNodeWildcard, type Fault, maxFaults } from '@quorate/runtime/faults';
-import { isNodeUp } from '../../api/availability.js';
-import type { Cluster } from '../../cluster/cluster.js';
+import type { NodeId } from '@quorate/protocols/core';
+import { anyNodeWildcard, type Fault } from '@quorate/runtime/faults';
+import type { ActiveFault } from '../../api/types.js';
 import { classifyPartition, type PartitionShape } from '../../cluster/state/narration/cuts.js';
 import type { CutLinks } from '../../cluster/state/timeline/timeline-events.js';
 import type { ExplainedSentence, NarratedRun, Progress } from '../../protocols/protocol-view.js';
-import { maxTabs } from '../../room/members/tabs/roster.js';
-import { getCatchUpMonitor } from '../../room/observation/trace/catch-up.js';
 import type { Stores } from '../stores/index.js';
+import type { FaultChange } from '../stores/time-travel.js';
 import { causeText } from './text.js';
 
 /** An action that starts an episode. */
@@ -41,15 +39,6 @@ const detectionMs = 5_000;
 /** How far apart a page may see the end of a fault and the start of the one that replaces it, in ms. */
 const replacementMs = 1_500;
 
-/** The status of a node or a fault. If this page has seen it change, `seenMs` says when. */
-type Observed = { readonly status: string; readonly before?: string; readonly seenMs?: number };
-
-/** The trace has no time for a silent tab or a slow link, and only an estimate for a crash. Each page records its own. */
-const observations = new WeakMap<
-  Cluster,
-  { readonly run: string | null; readonly all: Map<string, Observed> }
->();
-
 /** Returns the crashes, restarts and changes to the network that still describe the displayed cluster. */
 export function listFaultCauses(stores: Stores, run: NarratedRun): readonly Cause[] {
   const network = [...listCuts(stores, run), ...listOtherFaults(stores, run)];
@@ -66,75 +55,44 @@ export function listNames({ self, name }: NarratedRun, nodes: readonly NodeId[])
   return nodes.every((node) => node === self) ? null : nodes.map(name);
 }
 
-/** Records and returns a subject's status. `initial` is assumed before the first call. Reports no change while the past is shown. */
-function observe(
-  { cluster, viewStore }: Stores,
-  subject: string,
-  status: string,
-  initial = status,
-): Observed {
-  if (viewStore.past.shown.value !== null) return { status };
-  const [known, { run }] = [observations.get(cluster), cluster.status.value];
-  const all = known?.run === run ? known.all : new Map<string, Observed>();
-  const last = all.get(subject) ?? { status: initial };
-  const now = last.status === status ? last : { status, before: last.status, seenMs: cluster.nowMs() };
-  evictOldest(all.set(subject, now), maxFaults + maxTabs);
-  observations.set(cluster, { run, all });
-  return now;
-}
-
 /** Returns a node's current outage or else its latest return, if it has had any. */
-function findOutage(stores: Stores, run: NarratedRun, node: NodeId): Outage | undefined {
-  const { members, events } = run.state.narration;
-  const [member, tab] = [members.get(node), run.tabOf(node)];
-  const isDown = member === undefined ? tab !== undefined && !isNodeUp(tab) : !member.isUp;
-  const status =
-    tab?.presence === 'left' || member?.hasLeft ? 'left' : run.wasSilent(node) ? 'silent' : 'crashed';
-  // A simulated cluster's events are exact, and its clock can go back.
-  const change = stores.connection === null ? undefined : observe(stores, node, isDown ? status : 'up');
-  const event = events.findLast(
+function findOutage({ state: { narration } }: NarratedRun, node: NodeId): Outage | undefined {
+  const known = narration.nodeTable.get(node);
+  if (known === undefined) return undefined;
+  const { kind, change } = known;
+  const event = narration.events.findLast(
     (each) =>
       (each.kind === 'crashed' && each.nodes.includes(node)) ||
       (each.kind === 'restarted' && each.node === node),
   );
-  if (isDown) {
+  if (kind !== 'up') {
     const crashMs = event?.kind === 'crashed' ? event.seenMs : undefined;
-    const seenMs = change?.seenMs ?? crashMs ?? 0;
-    return {
-      node,
-      kind: status,
-      seenMs,
-      sinceMs: Math.min(crashMs ?? seenMs, seenMs - (status === 'silent' ? detectionMs : 0)),
-    };
+    const seenMs = change?.atMs ?? crashMs ?? 0;
+    const sinceMs = Math.min(crashMs ?? seenMs, seenMs - (kind === 'silent' ? detectionMs : 0));
+    return { node, kind: kind === 'gone' ? 'left' : kind, seenMs, sinceMs };
   }
-  const { before, seenMs = 0 } = change ?? {};
-  if (event?.kind !== 'restarted' || event.seenMs < seenMs - detectionMs)
-    return before === undefined
-      ? undefined
-      : { node, kind: before === 'silent' ? 'back' : 'restarted', seenMs, sinceMs: seenMs };
-  // The change that this page has observed may belong to an earlier outage.
-  const isObserved = event.seenMs <= seenMs + detectionMs;
-  const isBack = !(isObserved && before === 'crashed') && (event.isReconnection || member?.isReturning);
-  return {
-    node,
-    kind: isBack ? 'back' : 'restarted',
-    seenMs: isObserved ? seenMs : event.seenMs,
-    sinceMs: event.seenMs,
-  };
+  const traced = event?.kind === 'restarted' ? event : undefined;
+  if (change === null)
+    return (
+      traced && {
+        node,
+        kind: traced.isReconnection ? 'back' : 'restarted',
+        seenMs: traced.seenMs,
+        sinceMs: traced.seenMs,
+      }
+    );
+  // The trace has the exact time, unless its event belongs to an earlier outage.
+  const sinceMs = traced && traced.seenMs >= change.atMs - detectionMs ? traced.seenMs : change.atMs;
+  return { node, kind: change.kind === 'back' ? 'back' : 'restarted', seenMs: change.atMs, sinceMs };
 }
 
-function listOutages(stores: Stores, run: NarratedRun): readonly Cause[] {
-  const { room, roster } = stores;
-  const wokeAtMs = (room?.followed && getCatchUpMonitor(room.followed).wokeAtMs) ?? Number.NEGATIVE_INFINITY;
-  const changes = roster.nodes.value
-    .flatMap((node) => findOutage(stores, run, node) ?? [])
-    // To a phone that has just woken up, it is the others who seem to return.
-    .filter(
-      ({ kind, seenMs }) => kind !== 'back' || seenMs < wokeAtMs || seenMs > wokeAtMs + 2 * detectionMs,
-    );
-  const isInRun = wokeAtMs > (run.state.clock.segments[0]?.localMs ?? 0) && wokeAtMs <= run.nowMs;
-  if (run.self !== null && isInRun && run.state.narration.members.get(run.self)?.isUp)
-    changes.push({ node: run.self, kind: 'back', seenMs: wokeAtMs, sinceMs: wokeAtMs });
+function listOutages({ roster }: Stores, run: NarratedRun): readonly Cause[] {
+  const all = roster.nodes.value.flatMap((node) => findOutage(run, node) ?? []);
+  const wokeAtMs = all.find(({ node, kind }) => node === run.self && kind === 'back')?.seenMs ?? -Infinity;
+  // To a phone that has just woken up, it is the others who seem to return.
+  const changes = all.filter(
+    ({ kind, seenMs }) => kind !== 'back' || seenMs <= wokeAtMs || seenMs > wokeAtMs + 2 * detectionMs,
+  );
   return changes.map(({ node, kind, ...times }) => {
     const isFault = kind !== 'restarted' && kind !== 'back';
     const nodes = isFault ? changes.flatMap((each) => (each.kind === kind ? each.node : [])) : [node];
@@ -154,10 +112,13 @@ function listCuts(stores: Stores, run: NarratedRun): readonly Cause[] {
   const isFault = shape.kind !== 'none';
   const [latest, before] = events.filter((event) => event.kind === 'cut').reverse();
   const status = JSON.stringify(shape);
-  const change = stores.connection === null ? undefined : observe(stores, 'cuts', status);
+  const changedMs =
+    stores.connection === null
+      ? undefined
+      : findChangeMs(stores, (before, after) => listCutIds(before) !== listCutIds(after));
   // The trace has the exact time, but it can be late or incomplete.
   const isTraced = JSON.stringify(classify(latest?.links)) === status;
-  const seenMs = (isTraced ? latest?.seenMs : undefined) ?? change?.seenMs;
+  const seenMs = (isTraced ? latest?.seenMs : undefined) ?? changedMs;
   // The cut links may all lead to nodes that do not vote.
   if (!isFault && (seenMs === undefined || cut.length > 0)) return [];
   const earlier = classify((isTraced ? before : latest)?.links);
@@ -175,22 +136,49 @@ function describePartition(run: NarratedRun, shape: PartitionShape): string {
   return text[shape.isBidirectional ? 'link' : 'oneWay'](run.name(shape.from), run.name(shape.to));
 }
 
+function listCutIds(faults: readonly ActiveFault[]): string {
+  return faults.flatMap(({ id, fault }) => (fault.kind === 'cut' ? id : [])).join();
+}
+
 function listOtherFaults(stores: Stores, run: NarratedRun): readonly Cause[] {
   const text = causeText.value;
+  const has = (faults: readonly ActiveFault[], id: string): boolean => faults.some((each) => each.id === id);
   const active = stores.viewStore.faults.value.flatMap(({ id, fault }) =>
     fault.kind === 'cut'
       ? []
       : {
           text: text.faults[fault.kind](listEnds(fault).map(run.name)),
-          seenMs: observe(stores, `fault ${id}`, 'active', 'cleared').seenMs ?? 0,
+          seenMs: findChangeMs(stores, (before) => !has(before, id)) ?? 0,
           isFault: true,
         },
   );
-  const keys = stores.viewStore.faults.value.map(({ id }) => `fault ${id}`);
-  const cleared = [...(observations.get(stores.cluster)?.all.keys() ?? [])]
-    .filter((key) => key.startsWith('fault ') && !keys.includes(key))
-    .flatMap((key) => observe(stores, key, 'cleared').seenMs ?? []);
-  return [...active, ...cleared.map((seenMs) => ({ text: text.cleared, seenMs }))];
+  const clearedMs = findChangeMs(stores, (before, after) =>
+    before.some(({ id, fault }) => fault.kind !== 'cut' && !has(after, id)),
+  );
+  return clearedMs === undefined ? active : [...active, { text: text.cleared, seenMs: clearedMs }];
+}
+
+/**
+ * Returns the time of the latest matching change to the faults, for which the room records no time. Returns undefined
+ * if this page has not witnessed that change, or shows the past.
+ */
+function findChangeMs(
+  stores: Stores,
+  matches: (before: readonly ActiveFault[], after: readonly ActiveFault[]) => boolean,
+): number | undefined {
+  const { shown, faultChanges } = stores.viewStore.past;
+  const change = faultChanges.findLast(({ on }, i) => i > 0 && matches(faultChanges[i - 1]?.on ?? [], on));
+  return change && shown.value === null && isWitnessed(stores, change) ? change.localMs : undefined;
+}
+
+/** Returns whether a change was news. A page that has just opened or woken up also receives changes of any age. */
+function isWitnessed({ roster, connection }: Stores, { nodeTable, localMs }: FaultChange): boolean {
+  const others = [...nodeTable].flatMap(([node, known]) =>
+    (roster.tab(node)?.holder ?? node) === roster.self?.id ? [] : known,
+  );
+  const up = others.filter(({ kind }) => kind === 'up');
+  if (connection === null || up.some(({ sinceMs }) => sinceMs < localMs - replacementMs)) return true;
+  return up.length === 0 && others.every(({ kind }) => kind !== 'unknown');
 }
 
 function listEnds(fault: Fault): readonly NodeId[] {

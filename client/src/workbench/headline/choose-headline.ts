@@ -1,36 +1,40 @@
+import type { NodeId } from '@quorate/protocols/core';
 import { affectsLink } from '@quorate/runtime/faults';
-import { isKnownToBeDown, isNodeUp } from '../../api/availability.js';
+import { useRef } from 'preact/hooks';
 import { isRunActive } from '../../cluster/cluster.js';
 import { findLatestSubmission, findSubmissionMs } from '../../cluster/state/narration/current-state.js';
-import { markNodeReachableAgain } from '../../cluster/state/narration/narration.js';
 import type { CutLinks } from '../../cluster/state/timeline/timeline-events.js';
-import { clusterToLocalTime } from '../../cluster/state/view-state/clock.js';
-import type { Episode, NarratedRun } from '../../protocols/protocol-view.js';
-import { getCatchUpMonitor } from '../../room/observation/trace/catch-up.js';
+import type { DisplayedRun, Episode, NarratedRun } from '../../protocols/protocol-view.js';
+import type { KnownNode } from '../../room/observation/nodes/node-table.js';
 import { usePeriodicRerender } from '../../ui/hooks/timers.js';
 import { joinSentences } from '../../ui/text/sentence.js';
 import { features, type HeadlineText } from '../feature.js';
-import { getNarratedRun, getRunProtocol } from '../run-protocol.js';
+import { getDisplayedRun, getRunProtocol } from '../run-protocol.js';
 import { describeViolation } from '../safety/describe-violation.js';
 import { type Stores, useStores } from '../stores/index.js';
 import { listFaultCauses } from './causes.js';
 import { describeOwnCommand, findOwnCommand, findWaitingCommand } from './own-command.js';
 import { narrationText } from './text.js';
 
-/** How long after a node has stopped its page may still learn of the next run, in ms. */
-const nextRunMs = 3_000;
-
-/** A node whose trace is newer than this many ms is responding. */
-const recentTraceMs = 3_000;
-
-/** Returns the current headline, or null if there is none. */
+/** Returns the current headline, or null if there is none. While the page waits for reports, its last sentence stays. */
 export function useHeadline(): HeadlineText | null {
   // The reason may count down to a timeout.
   usePeriodicRerender(1_000);
-  return chooseHeadline(useStores());
+  const stores = useStores();
+  const [headline, { run }] = [chooseHeadline(stores), stores.cluster.status.value];
+  const last = useRef<{ readonly run: string | null; readonly text: string } | null>(null);
+  if (headline?.isWaiting !== true) {
+    last.current = headline === null || headline.isViolation ? null : { run, text: headline.text };
+    return headline;
+  }
+  if (last.current?.run !== run) return headline;
+  return { ...headline, text: last.current.text, why: headline.why || headline.text };
 }
 
-/** Returns a feature's own headline, a violation that the user has not dismissed, or else the current episode. */
+/**
+ * Returns a feature's own headline, a violation that the user has not dismissed, or else the current episode. This is the
+ * only place that creates a `NarratedRun`, so no sentence is built while a voter is unknown.
+ */
 export function chooseHeadline(stores: Stores): HeadlineText | null {
   const { cluster, connection, viewStore } = stores;
   const text = narrationText.value;
@@ -38,31 +42,28 @@ export function chooseHeadline(stores: Stores): HeadlineText | null {
     const replacement = feature.headline?.(stores) ?? null;
     if (replacement !== null) return replacement;
   }
-  const isLive = viewStore.past.shown.value === null;
-  const connecting = isLive && connection !== null && isRunActive(cluster) ? text.connecting : null;
   const violation = describeViolation(stores);
   if (violation !== null) return { ...violation, isViolation: true };
-  if (connecting !== null && isOutOfDate(stores)) return connecting;
-  if (isLive && !isRunActive(cluster) && viewStore.now.value.run !== null) return text.stopped;
-  return narrateEpisode(stores, getObservedRun(stores)) ?? connecting;
+  const isLive = viewStore.past.shown.value === null;
+  if (isLive && !isRunActive(cluster)) return viewStore.now.value.run === null ? null : text.stopped;
+  const run = { ...getDisplayedRun(stores), ...(stores.navigation.isProjector && { self: null }) };
+  // The view may still be that of the previous run.
+  if (isLive && run.state.run !== cluster.status.value.run) return connection && describeWaiting(run, []);
+  const { narration } = run.state;
+  const nodeTable = new Map<NodeId, KnownNode>();
+  for (const [node, known] of narration.nodeTable) if (known.kind !== 'unknown') nodeTable.set(node, known);
+  const awaited = run.quorum.voters.filter((node) => !nodeTable.has(node));
+  const cut = isLive && connection !== null ? listCutLinks(stores, run) : narration.cut;
+  const state = { ...run.state, narration: { ...narration, nodeTable, cut } };
+  const sentence =
+    awaited.length === 0 && nodeTable.size > 0 ? narrateEpisode(stores, { ...run, state }) : null;
+  return sentence ?? (isLive && connection !== null ? describeWaiting(run, awaited) : null);
 }
 
-/** Returns whether this page has just opened or woken up, or still shows a run that is being replaced. */
-function isOutOfDate({ cluster, room, roster, viewStore }: Stores): boolean {
-  const [{ run, voters }, view] = [cluster.status.value, viewStore.now.value];
-  const hasJustStopped = (voter: string): boolean => {
-    const node = view.nodes.get(voter);
-    return (
-      node?.nodeState === 'stopped' &&
-      cluster.nowMs() - clusterToLocalTime(view.clock, node.sinceMs) < nextRunMs
-    );
-  };
-  const live = room?.followed ?? null;
-  const others = voters.filter((node) => node !== roster.self?.id);
-  // The roster is throttled, so it can still lack every link when the room already has them.
-  const isRosterBehind = !others.some((node) => roster.isUp(node)) && others.some((node) => live?.isUp(node));
-  const isBehind = live !== null && (getCatchUpMonitor(live).isBehind.value || isRosterBehind);
-  return isBehind || view.run !== run || voters.some(hasJustStopped);
+function describeWaiting({ name, self, tabOf }: DisplayedRun, awaited: readonly NodeId[]): HeadlineText {
+  const text = narrationText.value;
+  const names = awaited.filter((node) => node !== self && tabOf(node) !== undefined).map(name);
+  return { text: text.connecting, why: names.length === 0 ? '' : text.awaiting(names), isWaiting: true };
 }
 
 /**
@@ -70,8 +71,8 @@ function isOutOfDate({ cluster, room, roster, viewStore }: Stores): boolean {
  * an episode of its own, whose cause is the newest fault that persists.
  */
 function narrateEpisode(stores: Stores, run: NarratedRun): HeadlineText | null {
-  const { members, committed } = run.state.narration;
-  if (run.quorum.voters.length > 0 && run.quorum.voters.every((node) => members.get(node)?.isUp === false))
+  const { nodeTable, committed } = run.state.narration;
+  if (run.quorum.voters.length > 0 && run.quorum.voters.every((node) => nodeTable.get(node)?.kind !== 'up'))
     return { text: narrationText.value.allDown, why: run.text.wording.allDownWhy(committed.size) };
   const causes = [
     ...features.value.flatMap((feature) => feature.causes?.(stores, run) ?? []),
@@ -108,39 +109,8 @@ function narrateEpisode(stores: Stores, run: NarratedRun): HeadlineText | null {
   };
 }
 
-/**
- * Returns the displayed run, corrected by the room's latest knowledge of the tabs and faults. A node whose tab is silent counts as
- * down, because its last report may no longer hold.
- */
-function getObservedRun(stores: Stores): NarratedRun {
-  const run = { ...getNarratedRun(stores), ...(stores.navigation.isProjector && { self: null }) };
-  if (stores.viewStore.past.shown.value !== null || stores.connection === null) return run;
-  const when = { atMs: stores.viewStore.liveMs(), seenMs: stores.cluster.nowMs() };
-  const live = stores.room?.followed;
-  const wokeAtMs = (live && getCatchUpMonitor(live).wokeAtMs) ?? Number.NEGATIVE_INFINITY;
-  const silent = new Set<string>();
-  let narration = { ...run.state.narration, cut: listCutLinks(stores, run) };
-  for (const tab of stores.roster.tabs) {
-    const member = narration.members.get(tab.id);
-    // A page that has just opened or woken gets a locked phone's trace from another tab, long before its own link fails.
-    const isOverdue = member?.isUp && !member.isReturning && live?.trace.isSummaryOverdue(tab.id);
-    // A newcomer gets the traces of the nodes to which it has no link yet.
-    const tracedMs = clusterToLocalTime(run.state.clock, run.state.tracedUntilMs.get(tab.id) ?? 0);
-    const isUnlinked =
-      ['connecting', 'backoff'].includes(tab.link) &&
-      run.nowMs - tracedMs > recentTraceMs &&
-      (!(tab.id in run.status.nodes) || isOverdue || tracedMs < wokeAtMs);
-    const isUp = isNodeUp(tab) && !(isUnlinked && member !== undefined);
-    if (!isUp && !isKnownToBeDown(tab) && !member?.hasReportedCrash) silent.add(tab.id);
-    if (isUp && run.state.down.has(tab.id)) narration = markNodeReachableAgain(narration, tab.id, when);
-    if (!isUp && member?.isUp)
-      narration = { ...narration, members: new Map(narration.members).set(tab.id, { ...member, isUp }) };
-  }
-  return { ...run, state: { ...run.state, narration }, isLive: true, wasSilent: (node) => silent.has(node) };
-}
-
 /** Lists the cut links among the drawn nodes and the user's own, which may be only a client. */
-function listCutLinks({ cluster, roster }: Stores, { self }: NarratedRun): CutLinks {
+function listCutLinks({ cluster, roster }: Stores, { self }: DisplayedRun): CutLinks {
   const cuts = cluster.faults.value.flatMap(({ fault }) => (fault.kind === 'cut' ? fault : []));
   const nodes = [...new Set(roster.nodes.value.concat(self ?? []))];
   return nodes.flatMap((from) =>

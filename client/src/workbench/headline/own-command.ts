@@ -73,16 +73,18 @@ export function describeOwnCommand(
       const kind = getProtocolKind(stores.cluster);
       if (kind === 'decision' && progress?.stage === 'decided')
         return progress.text.includes(command) ? null : { ...progress, why: text.final(command) };
+      const latest = findLatestSubmission(run.state.narration);
       // The reply follows the commit by one message delay.
       const isCommitted = [...run.state.narration.committed.values()].some(
-        (entry) => entry.author === run.self && entry.seenMs > sent.changedMs - clockErrorMs,
+        (entry) =>
+          entry.author === latest?.author && entry.text === latest.text && entry.seenMs >= latest.seenMs,
       );
       const isNamed =
         (isCommitted && describeMinority(run, run.self ?? '') === null) ||
         (kind !== 'log' && progress?.stage !== (kind === 'decision' ? 'blocked' : 'decided')) ||
         progress?.text.includes(command) ||
         progress?.stage === 'electing';
-      const isNarrated = isNamed && isTraced(sent, findLatestSubmission(run.state.narration), run.self);
+      const isNarrated = isNamed && isTraced(sent, latest, run.self);
       return isNarrated ? null : describeWait(stores, run, command, progress);
     }
     case 'sent':

@@ -30,7 +30,8 @@ export const narration: typeof narrationText.value = {
       .replace(/합니다\.$/, '하지만')
       .replace(/입니다\.$/, '이지만')} ${outcome}`,
   allDown: '모든 노드가 다운되었습니다.',
-  connecting: { text: '다른 노드에 연결하는 중…', why: '' },
+  connecting: '다른 노드에 연결하는 중…',
+  awaiting: (names) => `${summarizeNames(names)}의 상태 보고를 기다리는 중…`,
   stopped: { text: '실행이 중지되었습니다.', why: '다음 실행을 시작할 때까지 이벤트는 타임라인에 남습니다.' },
   toEnd: '끝으로',
   end: '끝',

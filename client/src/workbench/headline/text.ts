@@ -31,7 +31,9 @@ export const narrationText = defineText('narration', {
   despite: (cause: string, outcome: string) =>
     `${cause.slice(0, -1)}, but ${outcome.charAt(0).toLowerCase()}${outcome.slice(1)}`,
   allDown: 'All nodes are down.',
-  connecting: { text: 'Connecting to the other nodes…', why: '' },
+  connecting: 'Connecting to the other nodes…',
+  awaiting: (names: readonly string[]) =>
+    `Waiting for ${pluralize(names.length, 'a report', 'reports')} from ${summarizeNames(names)}…`,
   stopped: { text: 'The run has stopped.', why: 'Its events stay on the timeline until another run starts.' },
   toEnd: 'Skip to end',
   end: 'End',

@@ -4,6 +4,7 @@ import { type Cluster, isRunActive, supportsReconfiguration } from '../../cluste
 import { minVoters } from '../../cluster/state/membership/voters.js';
 import type { ExplainedSentence, NarratedRun } from '../../protocols/protocol-view.js';
 import { getProtocolName } from '../../protocols/registry.js';
+import { findLeader } from '../../room/observation/nodes/leader.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { type Cause, listNames } from '../headline/causes.js';
 import type { Stores } from '../stores/index.js';
@@ -76,12 +77,8 @@ function describeProgress(stores: Stores, run: NarratedRun): Step | null {
   const { cluster, room, roster } = stores;
   const text = membershipText.value.table;
   const status = cluster.status.value;
-  const { voters, incoming, learners, newcomers, paused, protocol, nodes } = status;
-  // A new node learns of the leader only with its first entries.
-  const leader =
-    status.leader ??
-    voters.find((node) => roster.isUp(node) && nodes[node]?.observation.leader === node) ??
-    null;
+  const { voters, incoming, learners, newcomers, paused, protocol } = status;
+  const leader = findLeader(run.state.narration.nodeTable);
   const isPerson = (node: string): boolean => run.tabOf(node)?.holder === undefined;
   const isSeated = (node: string): boolean =>
     getCurrentGroup(room)?.members.includes(node) === true && !getRoomInfo(room)?.excluded.includes(node);
@@ -106,9 +103,7 @@ function describeProgress(stores: Stores, run: NarratedRun): Step | null {
     );
     return canRestart ? { ...say(text.noQuorum, text.awaitsRestart), isStalled: true } : say('');
   }
-  // A page that has just opened does not know yet whether there is a leader.
-  if (leader === null)
-    return voters.every((node) => !roster.isUp(node) || node in status.nodes) ? say(text.noLeader) : say('');
+  if (leader === null) return say(text.noLeader);
   const name = leader === run.self ? null : run.name(leader);
   if (incoming.length > 0) return say(text.joint, text.jointWhy);
   const isBlocked = (node: string): boolean =>

@@ -9,7 +9,7 @@ import { Button } from '../../ui/Button.js';
 import { useIsLarge } from '../../ui/hooks/media-queries.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { actionText } from '../actions/action.text.js';
-import { getNarratedRun, getRunProtocol } from '../run-protocol.js';
+import { getDisplayedRun, getRunProtocol } from '../run-protocol.js';
 import { UserText } from '../UserText.js';
 
 /** Number of rows that each table shows, from its end. */
@@ -20,7 +20,7 @@ function StorePanel() {
   const stores = useStores();
   const text = panelsText.value;
   const tables = getRunProtocol(stores.cluster)
-    .listStored(getNarratedRun(stores))
+    .listStored(getDisplayedRun(stores))
     .filter(({ rows }) => rows.length > 0);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users need the focus to scroll it

@@ -58,15 +58,11 @@ export function toActor(member: Member, source: PictureSource): ClusterActor {
     };
   if (look === 'silent' || look === 'crashed' || look === 'left' || look === 'stopped') {
     const isCrashed = look === 'crashed';
-    const isBack =
-      member.tab !== undefined && isNodeUp(member.tab) && source.state.narration.members.get(id)?.isReturning;
-    const role: Detail =
-      look === 'silent' && isBack
-        ? { text: pictureText.value.reconnecting }
-        : { text: nodeStateText.value[look], tone: isCrashed ? 'fault' : 'muted' };
+    const role: Detail = { text: nodeStateText.value[look], tone: isCrashed ? 'fault' : 'muted' };
     return { ...actor, isCrashed, isSilent: !isCrashed, role };
   }
   if (own === undefined) return { ...actor, status: describeFault(member, source) };
+  if (look === 'unknown') return { ...actor, isSilent: true, role: { text: pictureText.value.reconnecting } };
   const timer = getOwn(report?.timers, own.timer ?? '');
   return {
     ...actor,

@@ -9,7 +9,7 @@ import type { Panel, Places } from '../../figure/figure.js';
 import { type ClusterActor, cluster as clusterPanel } from '../../figure/parts/cluster.js';
 import { clusterLogs, type LogSource, markConflicts } from '../../figure/parts/cluster-logs.js';
 import { getClusterMembers } from '../members.js';
-import { getNarratedRun, getRunProtocol } from '../run-protocol.js';
+import { getDisplayedRun, getRunProtocol } from '../run-protocol.js';
 import { findAgreementViolation } from '../safety/displayed-safety.js';
 import { type Stores, useStores } from '../stores/index.js';
 import { pictureText } from '../text.js';
@@ -116,7 +116,7 @@ function getSource(stores: Stores): PictureSource {
   // The order of the voters changes from run to run, but that of the tabs does not.
   const order = roster.tabs.map(({ id }) => id);
   return {
-    ...getNarratedRun(stores),
+    ...getDisplayedRun(stores),
     clusterMs: viewStore.displayedClusterMs(),
     figure: getRunProtocol(cluster).figure,
     findPendingValue: (node) =>

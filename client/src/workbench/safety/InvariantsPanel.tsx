@@ -2,6 +2,7 @@ import type { InvariantVerdict, TraceViolation } from '@quorate/checkers/traces'
 import type { ComponentChildren } from 'preact';
 import type { SafetyReport } from '../../api/types.js';
 import { type Cluster, getProtocolKind } from '../../cluster/cluster.js';
+import { listRunning } from '../../cluster/state/narration/current-state.js';
 import { eventToLocalTime, localToClusterTime } from '../../cluster/state/view-state/clock.js';
 import { describeInvariant } from '../../protocols/common/invariant-text.js';
 import { customText } from '../../protocols/custom/text.js';
@@ -87,8 +88,8 @@ function BroadcastAgreement() {
   const { cluster, viewStore } = stores;
   const text = safetyText.value.broadcastAgreement;
   const showsRemark = getRunProtocol(cluster).isNeverRelayed === true;
-  const { members, broadcasts } = viewStore.panels.value.narration;
-  const running = [...members].flatMap(([node, { isUp }]) => (isUp ? [node] : []));
+  const { narration } = viewStore.panels.value;
+  const [{ broadcasts }, running] = [narration, listRunning(narration)];
   const pending = [...broadcasts.values()].filter(
     ({ deliveredBy }) => new Set(running.map((node) => deliveredBy.has(node))).size > 1,
   ).length;

@@ -9,7 +9,7 @@ import type { ExplainedSentence } from '../../protocols/protocol-view.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { joinSentences, markUpNodeName } from '../../ui/text/sentence.js';
 import { getPicture } from '../picture/use-picture.js';
-import { getNarratedRun, getRunProtocol, getRunProtocolText } from '../run-protocol.js';
+import { getDisplayedRun, getRunProtocol, getRunProtocolText } from '../run-protocol.js';
 import type { Stores } from '../stores/index.js';
 import {
   findAgreementViolation,
@@ -53,7 +53,7 @@ export function describeViolation(stores: Stores): ExplainedSentence | null {
   const conflict = disagreement !== undefined || isAttack ? findConflict(stores, safety.excluded) : null;
   const isLog = conflict !== null && getProtocolKind(cluster) === 'log';
   const byzantine = safety.excluded.map((node) => markUpNodeName(roster.nameOf(node))).sort();
-  const { voters, needed } = getNarratedRun(stores).quorum;
+  const { voters, needed } = getDisplayedRun(stores).quorum;
   const limit = toleratesByzantine(cluster)
     ? text.limit(voters.length, safety.byzantineTolerated)
     : text.crashesOnly(name);

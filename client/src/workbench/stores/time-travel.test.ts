@@ -1,3 +1,4 @@
+import { emptyLogObservation } from '@quorate/protocols/core';
 import type { TraceEvent, TraceEventBody } from '@quorate/runtime/trace';
 import { afterEach, expect, test, vi } from 'vitest';
 import { applyEventsToViewState } from '../../cluster/state/view-state/reduce.js';
@@ -38,7 +39,7 @@ test('a tab that joins late can see that a link was cut before it joined', () =>
     events,
     5_000,
   );
-  past.recordFaults([], 6_000);
+  past.recordFaults([], 6_000, 'r', new Map());
   const shown = (clusterMs: number): unknown => {
     past.show(clusterMs);
     return past.shown.peek()?.faults.map(({ fault }) => fault);
@@ -65,13 +66,17 @@ test('orders a crash before the election that it caused, even when both are rece
       wallMs,
     },
   });
-  const leads = (epoch: number): TraceEventBody => ({ type: 'role', role: 'leader', epoch, leader: null });
+  const leads = (leader: string, epoch: number): TraceEventBody => ({
+    type: 'state',
+    observation: { ...emptyLogObservation, role: 'leader', epoch, leader, detail: {} },
+    timers: {},
+  });
   const events = [
     at('a', 1, 0, { type: 'started', recovered: false }),
     at('b', 1, 0, { type: 'started', recovered: false }),
-    at('a', 2, 1_000, leads(1)),
+    at('a', 2, 1_000, leads('a', 1)),
     at('b', 2, 2_000, { type: 'peer', peer: 'a', up: false }),
-    at('b', 3, 3_000, leads(2)),
+    at('b', 3, 3_000, leads('b', 2)),
   ];
   const before = emptyViewState('r');
   const view = applyEventsToViewState(protocolViews.raft.trace, before, {

@@ -9,6 +9,7 @@ import {
 } from '../../cluster/state/view-state/clock.js';
 import type { RecordedItem, TraceRecording } from '../../cluster/state/view-state/recording.js';
 import type { ViewState } from '../../cluster/state/view-state/state.js';
+import type { NodeTable } from '../../room/observation/nodes/node-table.js';
 
 /**
  * The state of the cluster at an earlier time. That time is given twice: on this tab's wall clock and on the
@@ -29,6 +30,14 @@ export type FinishedRun = {
   readonly recording: TraceRecording;
 };
 
+/** A time at which this page saw a run's set of faults change, with what it knew about the nodes then. */
+export type FaultChange = {
+  readonly localMs: number;
+  readonly on: readonly ActiveFault[];
+  readonly run: string | null;
+  readonly nodeTable: NodeTable;
+};
+
 /** Maximum number of changes to the active faults that are remembered. */
 const maxFaultChanges = 500;
 /** Interval between the frames of a replay, in ms. */
@@ -41,6 +50,8 @@ export class TimeTravel {
   readonly #shown: Signal<HistoricalView | null> = signal(null);
   /** The recording that this page shows, or null on a page with a live cluster. */
   readonly finished: Signal<FinishedRun | null> = signal(null);
+  /** The changes in the latest run, oldest first. The first is the set that this page found. */
+  faultChanges: readonly FaultChange[] = [];
   readonly #changed: () => void;
   #recording: { readonly run: string; readonly recording: TraceRecording } | null = null;
   #clock: DisplayClock | null = null;
@@ -99,8 +110,12 @@ export class TimeTravel {
   }
 
   /** Records the faults that are active from `localMs` onwards. */
-  recordFaults(on: readonly ActiveFault[], localMs: number): void {
+  recordFaults(on: readonly ActiveFault[], localMs: number, run: string | null, nodeTable: NodeTable): void {
     this.#faults = [...this.#faults, { localMs, on }].slice(-maxFaultChanges);
+    const earlier = this.faultChanges.filter((change) => change.run === run);
+    const [before, now] = [earlier.at(-1)?.on, on].map((faults) => faults?.map(({ id }) => id).join());
+    if (before !== now)
+      this.faultChanges = [...earlier, { localMs, on, run, nodeTable }].slice(-maxFaultChanges);
   }
 
   /** Shows the run as it was at `clusterMs`, or returns to the live view if it is null. */

@@ -1,11 +1,17 @@
 import { signal } from '@preact/signals';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { createLargeEvent, fakeTabInfo } from '../../../testing/api-fixtures.js';
+import { createLargeEvent } from '../../../testing/api-fixtures.js';
 import type { NodeInfo } from '../../api/types.js';
 import { wallNowMs } from '../../browser/wall-clock.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import type { ViewState } from '../../cluster/state/view-state/state.js';
+import {
+  type Contact,
+  emptyNodeTable,
+  type NodeTable,
+  reduceNodes,
+} from '../../room/observation/nodes/node-table.js';
 import { ErrorGuard } from '../../ui/platform/error-guard.js';
 import { reducers } from '../reducers.js';
 import { type TraceReducers, ViewStore } from './view-store.js';
@@ -58,13 +64,17 @@ function makeStore(loaded = signal<TraceReducers | null>(reducers)) {
   const reported: unknown[] = [];
   let emit: (events: readonly TraceEvent[]) => void = () => undefined;
   const nodes = signal<readonly NodeInfo[]>([]);
+  const table = signal<NodeTable>(emptyNodeTable);
+  const setContact = (node: string, contact: Contact): void => {
+    table.value = reduceNodes(table.value, { type: 'contact', node, contact }, wallNowMs());
+  };
   const status = signal({ run: 'r', protocol: 'raft' } as Cluster['status']['value']);
   const cluster = {
     nodes,
     status,
     faults: signal([]),
     nowMs: wallNowMs,
-    readStatus: () => status.value,
+    readNodes: () => table.peek(),
     onTrace: (listener: typeof emit) => {
       emit = listener;
       return () => undefined;
@@ -84,7 +94,7 @@ function makeStore(loaded = signal<TraceReducers | null>(reducers)) {
   const selectRun = (run: string): void => {
     status.value = { ...status.value, run };
   };
-  return { store, nodes, reported, draw, selectRun, emit: (...events: TraceEvent[]) => emit(events) };
+  return { store, setContact, reported, draw, selectRun, emit: (...events: TraceEvent[]) => emit(events) };
 }
 
 test('reports only the first error of a drawing callback that throws in every frame', async () => {
@@ -135,12 +145,10 @@ test('queues events until the reducers have loaded and then shows them', async (
 });
 
 test('shows a node as crashed after its tab is removed from the room', async () => {
-  const { store, nodes, draw, emit } = makeStore();
-  const withTabs = (...ids: string[]) => ids.map((id) => fakeTabInfo(id));
-  nodes.value = withTabs('n1', 'n2');
+  const { store, setContact, draw, emit } = makeStore();
   emit(good, { ...good, node: 'n2' });
   await draw();
-  nodes.value = withTabs('n2');
+  setContact('n1', 'left');
   store.requestRedraw();
   await draw();
   expect([...store.panels.value.nodes.values()]).toMatchObject([
@@ -217,11 +225,11 @@ test('processes queued trace events without waiting for an animation frame if th
 });
 
 test('dates a crash by the trace if the page has never seen the node running', async () => {
-  const { store, nodes, draw, emit } = makeStore();
+  const { store, setContact, draw, emit } = makeStore();
   emit(good, { ...good, node: 'n2' });
   await draw();
   const lastEventMs = wallNowMs();
-  nodes.value = [{ ...fakeTabInfo('n1'), nodeState: 'crashed' }, fakeTabInfo('n2')];
+  setContact('n1', 'crashed');
   store.requestRedraw();
   await draw();
   expect(store.now.value.narration.events).toMatchObject([

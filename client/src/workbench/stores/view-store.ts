@@ -6,14 +6,15 @@ import {
   sumTraceEventWeights,
   type TraceEvent,
 } from '@quorate/runtime/trace';
-import { hasCrashed } from '../../api/availability.js';
-import type { ActiveFault, NodeInfo, SafetyReport } from '../../api/types.js';
+import { getAvailability } from '../../api/availability.js';
+import type { ActiveFault, SafetyReport } from '../../api/types.js';
 import { wallNowMs } from '../../browser/wall-clock.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { localToClusterTime } from '../../cluster/state/view-state/clock.js';
 import type { TraceRecording } from '../../cluster/state/view-state/recording.js';
 import type { MultiRunEventBatch, RunViews } from '../../cluster/state/view-state/reduce-runs.js';
 import { emptyViewState, maxRecordedItems, type ViewState } from '../../cluster/state/view-state/state.js';
+import type { NodeKnowledge, NodeTable } from '../../room/observation/nodes/node-table.js';
 import { FrameRateLimiter } from '../../ui/frame-rate-limiter.js';
 import { ErrorGuard } from '../../ui/platform/error-guard.js';
 import { TimeTravel } from './time-travel.js';
@@ -33,11 +34,6 @@ const overloadFrameIntervalMs = 250;
 const overloadHoldMs = 1000;
 /** While the run is paused, drawing stops this many ms after the last event, once the markers have faded. */
 const idleAfterMs = 3000;
-/**
- * How long a reloaded page waits for its peers to reconnect before it shows them as down, in ms.
- * It must be less than `idleAfterMs`, because a paused page stops drawing after that time.
- */
-const reconnectGraceMs = 2000;
 
 /** The functions that turn trace events into view state. */
 export type TraceReducers = {
@@ -46,6 +42,8 @@ export type TraceReducers = {
    * names.
    */
   reduceRuns(protocols: ReadonlyMap<string, string>, views: RunViews, batch: MultiRunEventBatch): RunViews;
+  showPresent(protocol: string, view: ViewState, table: NodeTable): ViewState;
+  showPast(view: ViewState, latest: ViewState['narration']): ViewState;
   newRecording(protocol: string, run: string): TraceRecording;
 };
 
@@ -56,7 +54,7 @@ export const loadedReducers = signal<TraceReducers | null>(null);
  * Builds the view state from batches of trace events, and calls any drawing callbacks in each animation frame.
  * - `panels` is the state at the displayed time, which may be in the past.
  * - `now` is always the live state.
- * Both signals lag by at most `panelUpdateIntervalMs`.
+ * In both, `narration.nodeTable` says what this page knows about each node, and both lag by at most `panelUpdateIntervalMs`.
  */
 export class ViewStore {
   readonly panels: ReadonlySignal<ViewState>;
@@ -70,12 +68,15 @@ export class ViewStore {
   readonly safety: ReadonlySignal<SafetyReport | null>;
   readonly #now = signal(emptyViewState(null));
   readonly #cluster: Cluster;
-  readonly #seenRunning = new Set<string>();
   readonly #reducers: ReadonlySignal<TraceReducers | null>;
   readonly #painters = new Set<(view: ViewState) => void>();
   #views: RunViews = new Map();
   /** The state of the displayed run, or of the last run after it has stopped. */
   #view = emptyViewState(null);
+  /** The cluster's table of nodes when `#view` was last reduced, or null without an active run. */
+  #table: NodeTable | null = null;
+  /** `#view` with that table. */
+  #present = this.#view;
   #shown: RunId | null = null;
   /**
    * The latest run of the room (null) and of each group that this page has displayed. A teacher who returns to a
@@ -103,10 +104,6 @@ export class ViewStore {
    * The time of the last trace event. Drawing continues for a while after it, so that animations can finish.
    */
   #lastActivityMs = 0;
-  #nodesSeen: readonly NodeInfo[] | null = null;
-  readonly #seenTabs = new Set<string>();
-  /** When this page first received the room's list of tabs. */
-  #joinedAtMs: number | null = null;
 
   /**
    * Creates a store for the cluster's trace events. They are queued until the lazily loaded `reducers` are
@@ -121,10 +118,18 @@ export class ViewStore {
       this.#protocols = new Map([[this.#shown, cluster.stoppedRun.protocol]]);
     }
     this.now = this.#now;
-    this.panels = computed(() => this.past.shown.value?.view ?? this.#now.value);
     this.timelineView = computed(() => this.past.finished.value?.view ?? this.#now.value);
+    this.panels = computed(() => {
+      const past = this.past.shown.value?.view;
+      if (past === undefined) return this.#now.value;
+      return reducers.peek()?.showPast(past, this.timelineView.value.narration) ?? past;
+    });
     this.faults = computed(() => this.past.shown.value?.faults ?? cluster.faults.value);
-    effect(() => this.past.recordFaults(cluster.faults.value, cluster.nowMs()));
+    const shown = computed(() => cluster.status.value.run);
+    effect(() => {
+      const [faults, run] = [cluster.faults.value, shown.value];
+      this.past.recordFaults(faults, cluster.nowMs(), run, cluster.readNodes(run));
+    });
     this.safety = computed(() => {
       // Subscribe to everything that changes when a new report can change the verdict.
       void [this.panels.value, cluster.nodes.value, cluster.status.value];
@@ -133,13 +138,23 @@ export class ViewStore {
     });
     cluster.onTrace((events) => this.#enqueue(events));
     // A long trace has been reduced by now. Publishing it saves rendering an empty cluster first.
-    this.#now.value = this.#view;
+    this.#now.value = this.#present;
     // A tab can close while no node emits an event.
-    const crashed = computed(() => cluster.nodes.value.map((tab) => `${tab.id} ${hasCrashed(tab)}`).join());
-    crashed.subscribe(() => {
-      if (this.#shown !== null) this.#scheduleFrame();
+    const followTable = (): void => {
+      if (this.#shown !== null && this.#readTable() !== this.#table) this.#scheduleFrame();
+    };
+    computed(() => cluster.nodes.value.map((tab) => tab.id + getAvailability(tab)).join()).subscribe(
+      followTable,
+    );
+    cluster.onNodesChange?.(() => {
+      followTable();
+      // What the screen says about a node that has become unknown must not last until the next frame.
+      const isDoubted = ([node, { kind }]: [string, NodeKnowledge]) =>
+        kind === 'unknown' && this.#table?.get(node)?.kind === 'up';
+      if (![...(this.#readTable() ?? [])].some(isDoubted)) return;
+      this.#reduce(cluster.nowMs());
+      this.#now.value = this.#present;
     });
-    const shown = computed(() => cluster.status.value.run);
     effect(() => {
       // Subscribe only until the reducers have loaded, or their signal would keep every store in memory.
       const isLoaded = (reducers.peek() ?? reducers.value) !== null;
@@ -263,17 +278,17 @@ export class ViewStore {
     // Reduce without events too, because stale items must still expire.
     const mayExpire = this.#view.clock.paused || this.#painters.size === 0;
     const isOther = this.#hasRunChanged();
-    if (this.#pending.length > 0 || mayExpire || isOther || this.#nodesSeen !== this.#cluster.nodes.peek())
+    if (this.#pending.length > 0 || mayExpire || isOther || this.#readTable() !== this.#table)
       this.#reduce(nowMs);
     const intervalMs = realMs < this.#busyUntilMs ? maxTraceDelayMs : panelUpdateIntervalMs;
     if (this.#isStale() && (isOther || realMs - this.#panelsAtMs >= intervalMs)) {
       this.#panelsAtMs = realMs;
       this.#guard.run('panels', () => {
-        this.#now.value = this.#view;
+        this.#now.value = this.#present;
       });
     }
     const past = this.past.shown.peek();
-    const view = past?.view ?? this.#view;
+    const view = past?.view ?? this.#present;
     for (const painter of this.#painters) this.#guard.run(painter, () => painter(view));
     const isIdle = (past !== null || this.#view.clock.paused) && realMs - this.#lastActivityMs > idleAfterMs;
     if ((this.#painters.size > 0 && !isIdle) || this.#isStale()) this.#scheduleFrame();
@@ -290,22 +305,12 @@ export class ViewStore {
   }
 
   #isStale(): boolean {
-    return this.#now.peek() !== this.#view;
+    return this.#now.peek() !== this.#present;
   }
 
-  /**
-   * Returns the tabs that have been in the room but are absent now, including removed tabs, which the room no
-   * longer lists.
-   */
-  #down(): readonly string[] {
-    const tabs = this.#cluster.nodes.peek();
-    this.#nodesSeen = tabs;
-    if (tabs.length > 0) this.#joinedAtMs ??= wallNowMs();
-    const isNew = wallNowMs() - (this.#joinedAtMs ?? 0) < reconnectGraceMs;
-    for (const tab of tabs) if (!isNew || tab.presence === 'here') this.#seenTabs.add(tab.id);
-    const there = new Set(tabs.filter((tab) => !hasCrashed(tab)).map(({ id }) => id));
-    for (const id of there) this.#seenRunning.add(id);
-    return [...this.#seenTabs].filter((id) => !there.has(id));
+  #readTable(): NodeTable | null {
+    const { run } = this.#cluster.status.peek();
+    return run === null ? null : this.#cluster.readNodes(run);
   }
 
   #takePending(): readonly TraceEvent[] {
@@ -321,17 +326,21 @@ export class ViewStore {
       return;
     }
     const events = this.#takePending();
+    const [table, tableBefore] = [this.#readTable(), this.#table];
+    this.#table = table;
+    // An outage enters the history once the node's tab is absent, because a link falls silent too easily.
+    const down = [...(table ?? [])].filter(([, { contact }]) =>
+      ['vanished', 'crashed', 'left'].includes(contact),
+    );
     this.#updateProtocols();
     // If reducing a batch throws, its events are lost. The next keyframe restores each node's state.
     this.#guard.run('reduce', () => {
       const { hasSharedClock } = this.#cluster;
-      // Stopping a run makes its crashed nodes idle, and the status signal may report the stop only later.
-      const hasStopped = this.#view.down.size > 0 && this.#cluster.readStatus().run === null;
       this.#views = reducers.reduceRuns(this.#protocols, this.#views, {
         events,
         nowMs,
-        down: this.#down(),
-        stoppedRun: hasStopped ? this.#shown : null,
+        down: down.map(([node]) => node),
+        downRun: table?.size ? this.#cluster.status.peek().run : null,
         hasSharedClock,
         nodeClocks: this.#cluster.readNodeClocks?.(),
       });
@@ -340,16 +349,23 @@ export class ViewStore {
     const shown = this.#shown;
     const before = this.#view;
     this.#view = (shown === null ? undefined : this.#views.get(shown)?.view) ?? this.#view;
+    const protocol = shown === null ? undefined : this.#protocols.get(shown);
     this.#guard.run('record', () => {
-      const protocol = shown === null ? undefined : this.#protocols.get(shown);
       if (protocol !== undefined)
         this.past.selectRun(this.#view.run, (run) => reducers.newRecording(protocol, run));
       // A node that this page has never seen running crashed before the page opened.
       const backdatesCrashes =
         this.#cluster.hasSharedClock ||
-        [...this.#view.down].some((node) => !before.down.has(node) && !this.#seenRunning.has(node));
+        down.some(([node, { change }]) => !before.down.has(node) && change === null);
       const correction = this.past.record(before, this.#view, events, nowMs, backdatesCrashes);
       if (correction !== null && shown !== null) this.#applyCorrection(shown, correction);
+    });
+    if (this.#view === before && table === tableBefore) return;
+    this.#guard.run('present', () => {
+      this.#present =
+        table === null || protocol === undefined
+          ? this.#view
+          : reducers.showPresent(protocol, this.#view, table);
     });
   }
 

@@ -10,7 +10,7 @@ import { ClusterScene } from '../../../workbench/ClusterView.js';
 import { Headline } from '../../../workbench/headline/Headline.js';
 import { Inspector } from '../../../workbench/inspector/Inspector.js';
 import { LogsPicture, NodePlaces } from '../../../workbench/picture/ClusterPicture.js';
-import { getNarratedRun } from '../../../workbench/run-protocol.js';
+import { getDisplayedRun } from '../../../workbench/run-protocol.js';
 import { useSelection, useStores } from '../../../workbench/stores/index.js';
 import type { CourseEntry } from '../lesson.js';
 import { playerText } from '../text.js';
@@ -73,5 +73,5 @@ export function FreePlayPage({ entry, places, back, startOver, nextLink }: Props
 
 function FreePlayTable({ entry }: Pick<Props, 'entry'>) {
   const stores = useStores();
-  return <LogsPicture table={entry.lesson.drawFreePlayTable?.(getNarratedRun(stores))} />;
+  return <LogsPicture table={entry.lesson.drawFreePlayTable?.(getDisplayedRun(stores))} />;
 }

@@ -1,8 +1,10 @@
 import { isLeader, type NodeId } from '@quorate/protocols/core';
 import { affectsLink } from '@quorate/runtime/faults';
-import { getLinkPathBetween, hasCrashed, isNodeUp, isTabResponding } from '../../../api/availability.js';
+import { getLinkPathBetween, isTabResponding } from '../../../api/availability.js';
 import type { CrashedNode } from '../../../api/lessons.js';
 import type { ActiveFault, ByzantineBehaviourName, LinkPath, NodeInfo } from '../../../api/types.js';
+import { findLeader } from '../../../room/observation/nodes/leader.js';
+import type { NodeTable } from '../../../room/observation/nodes/node-table.js';
 import type { NodeView, ViewState } from '../view-state/state.js';
 
 /**
@@ -46,34 +48,19 @@ export type NodeAppearance =
   | 'left'
   | 'stopped';
 
-type NodeAppearanceInput = {
-  readonly node: NodeView | undefined;
-  readonly tab: NodeInfo | undefined;
-  readonly isCut: boolean;
-  /** The highest epoch that has had a leader. */
-  readonly ledEpoch: number;
-  /** True if the node counts as down only because it has stopped responding. See `isSilentOutage`. */
-  readonly isSilent?: boolean;
-};
-
 /**
  * Returns a node's display state. If several states apply, the most severe wins, so a crashed node is never
  * shown as partitioned.
  */
-export function getNodeAppearance(known: NodeAppearanceInput): NodeAppearance {
-  const { node, tab } = known;
-  if (tab?.presence === 'left') return 'left';
-  if ((tab !== undefined && hasCrashed(tab)) || node?.nodeState === 'crashed')
-    return known.isSilent === true ? 'silent' : 'crashed';
-  if (node?.nodeState === 'stopped') return 'stopped';
-  if (tab !== undefined && !isNodeUp(tab)) return 'silent';
-  const observation = node?.observation ?? null;
-  if (observation === null) return known.isCut ? 'cut' : 'unknown';
-  // Do not compare the role's name, because each protocol has its own name for the leader.
-  if (node !== undefined && isLeader(node.id, observation))
-    return observation.epoch < known.ledEpoch ? 'stale-leader' : 'leader';
-  if (known.isCut) return 'cut';
-  return observation.votes === undefined ? 'running' : 'candidate';
+export function getNodeAppearance(table: NodeTable, id: NodeId, isCut: boolean): NodeAppearance {
+  const known = table.get(id);
+  if (known?.kind === 'gone') return known.ending?.kind === 'stopped' ? 'stopped' : 'left';
+  if (known === undefined || known.kind === 'unknown')
+    return isCut && !known?.observation ? 'cut' : 'unknown';
+  if (known.kind !== 'up') return known.kind;
+  if (isLeader(id, known.observation)) return id === findLeader(table) ? 'leader' : 'stale-leader';
+  if (isCut) return 'cut';
+  return known.observation.votes === undefined ? 'running' : 'candidate';
 }
 
 /** Returns whether a node in this display state is running. */

@@ -1,7 +1,6 @@
-import type { Observation } from '@quorate/protocols/core';
 import { describe, expect, it } from 'vitest';
-import { fakeTabInfo } from '../../../../testing/api-fixtures.js';
-import { newNodeView } from '../view-state/reduce.js';
+import { createNodeTable, fakeTabInfo } from '../../../../testing/api-fixtures.js';
+import { reduceNodes } from '../../../room/observation/nodes/node-table.js';
 import { getNodeAppearance, isNodeIsolated } from './member.js';
 import {
   computeFaultTolerance,
@@ -12,52 +11,22 @@ import {
   suggestVoters,
 } from './voters.js';
 
-const observation: Observation = {
-  role: 'follower',
-  epoch: 3,
-  leader: null,
-  firstIndex: 3,
-  lastIndex: 9,
-  commitIndex: 7,
-  appliedIndex: 6,
-  logEpochs: [
-    [3, 1],
-    [6, 3],
-  ],
-  detail: {},
-};
-
 describe('node appearance', () => {
-  const node = (role: string, epoch: number) => ({
-    ...newNodeView('a', 1),
-    observation: { ...observation, role, epoch, leader: role === 'leader' ? 'a' : null },
-  });
-  const known = { tab: undefined, isCut: false, ledEpoch: 3 };
-
   it('shows a leader as stale once a later epoch has had a leader', () => {
-    expect(getNodeAppearance({ ...known, node: node('leader', 3) })).toBe('leader');
-    expect(getNodeAppearance({ ...known, node: node('leader', 2) })).toBe('stale-leader');
+    const table = createNodeTable({ a: { epoch: 2, leader: 'a' }, b: { epoch: 3, leader: 'b' } });
+    expect(['a', 'b'].map((id) => getNodeAppearance(table, id, false))).toEqual(['stale-leader', 'leader']);
   });
 
-  it('distinguishes crashed, departed, silent and partitioned nodes', () => {
-    const follower = node('follower', 3);
-    expect(
-      getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { presence: 'crashed' }) }),
-    ).toBe('crashed');
-    expect(
-      getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { nodeState: 'crashed' }) }),
-    ).toBe('crashed');
-    expect(getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { presence: 'left' }) })).toBe(
-      'left',
-    );
-    expect(getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { link: 'silent' }) })).toBe(
-      'silent',
-    );
-    expect(getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { link: 'indirect' }) })).toBe(
-      'running',
-    );
-    expect(getNodeAppearance({ ...known, node: follower, isCut: true })).toBe('cut');
-    expect(getNodeAppearance({ ...known, node: follower })).toBe('running');
+  it.each([
+    ['crashed', true, 'crashed'],
+    ['left', false, 'left'],
+    ['silent', false, 'silent'],
+    ['unconfirmed', false, 'unknown'],
+    ['responding', true, 'cut'],
+    ['responding', false, 'running'],
+  ] as const)('shows a follower whose contact is %s (cut: %s) as %s', (contact, isCut, look) => {
+    const table = reduceNodes(createNodeTable({ a: {} }), { type: 'contact', node: 'a', contact }, 0);
+    expect(getNodeAppearance(table, 'a', isCut)).toBe(look);
   });
 
   it('treats a node as isolated only if all of its links are cut', () => {

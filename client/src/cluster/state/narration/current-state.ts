@@ -1,65 +1,51 @@
-import type { Epoch, NodeId } from '@quorate/protocols/core';
+import type { NodeId, Observation } from '@quorate/protocols/core';
 import { formatValueText } from '@quorate/runtime/store';
-import type { NodeInfo } from '../../../api/types.js';
+import { isDown } from '../../../room/observation/nodes/node-table.js';
 import { parseCommand } from '../parse-command.js';
 import { summarizeCommand } from './command-entry.js';
-import { isActingAsLeader } from './narration.js';
-import type { Narration } from './narration-state.js';
+import type { KnownNarration, Narration } from './narration-state.js';
 
 /**
  * Returns whether a node that was down at the cluster time `atMs` is not known to have crashed then. Either it
  * returned later with its memory, or its tab is still absent without having been seen to close.
  */
-export function isSilentOutage(
-  { events, members }: Narration,
-  node: NodeId,
-  tab: NodeInfo | undefined,
-  atMs: number,
-): boolean {
+export function isSilentOutage({ events, nodeTable }: Narration, node: NodeId, atMs: number): boolean {
   const end = events.find((event) => event.kind === 'restarted' && event.node === node && event.atMs >= atMs);
-  const member = members.get(node);
   if (end?.kind === 'restarted') return end.isReconnection === true;
-  if (member?.hasReportedCrash === true || tab?.nodeState === 'crashed') return false;
-  return tab?.vanished === true || member?.isReturning === true;
+  const { kind, settled } = nodeTable.get(node) ?? {};
+  return (kind === 'unknown' ? settled?.kind : kind) === 'silent' || kind === 'up';
 }
 
-/**
- * Returns whether a node is alone in an epoch, while several others report earlier ones. It cannot have been elected
- * then, because a quorum enters an epoch before it has a leader.
- */
-export function isAloneInEpoch(members: Narration['members'], node: NodeId, epoch: Epoch): boolean {
-  let behind = 0;
-  for (const [other, member] of members) {
-    if (other === node) continue;
-    if (member.epoch >= epoch) return false;
-    behind += 1;
-  }
-  return behind > 1;
+/** Returns the servers that are not known to be down. */
+export function listRunning({ nodeTable }: Pick<Narration, 'nodeTable'>): readonly NodeId[] {
+  return [...nodeTable].flatMap(([node, known]) =>
+    known.firstIncarnation > 0 && !isDown(known) ? node : [],
+  );
 }
 
-/** Returns the highest epoch that is known to have had a leader, even if that leader is down now. */
-export function findLatestLedEpoch({ events, members }: Narration): Epoch {
-  const claims = [
-    ...events.filter((event) => event.kind === 'elected' || event.kind === 'proposes'),
-    ...[...members].flatMap(([node, { hasLeaderRole, epoch }]) => (hasLeaderRole ? { node, epoch } : [])),
-  ];
-  return Math.max(0, ...claims.map(({ node, epoch }) => (isAloneInEpoch(members, node, epoch) ? 0 : epoch)));
+/** Returns the current state of each node that is up. */
+export function listCurrentStates({
+  nodeTable,
+}: KnownNarration): readonly (readonly [NodeId, Observation])[] {
+  return [...nodeTable].flatMap(([node, { kind, observation }]) =>
+    kind === 'up' ? [[node, observation] as const] : [],
+  );
 }
 
-/** Returns the running nodes that consider themselves leader, newest epoch first. One that is alone in its epoch is last. */
-export function findLeaders({ members }: Narration): readonly NodeId[] {
-  return [...members]
-    .filter(([, member]) => isActingAsLeader(member))
-    .map(([node, { epoch }]) => ({ node, rank: isAloneInEpoch(members, node, epoch) ? -1 : epoch }))
-    .sort((a, b) => b.rank - a.rank)
-    .map(({ node }) => node);
+/** Returns the epoch in a node's latest report, or -1 if it has made none. */
+export function findEpoch({ nodeTable }: Narration, node: NodeId | null | undefined): number {
+  return nodeTable.get(node ?? '')?.observation?.epoch ?? -1;
 }
 
 /** Returns the running nodes, among these, with which a node can exchange messages. They include the node itself. */
-export function listReachable({ members, cut }: Narration, node: NodeId, among: readonly NodeId[]): NodeId[] {
+export function listReachable(
+  { nodeTable, cut }: KnownNarration,
+  node: NodeId,
+  among: readonly NodeId[],
+): NodeId[] {
   const isCut = (other: NodeId): boolean =>
     other !== node && cut.some((link) => link.includes(node) && link.includes(other));
-  return among.filter((other) => members.get(other)?.isUp === true && !isCut(other));
+  return among.filter((other) => nodeTable.get(other)?.kind === 'up' && !isCut(other));
 }
 
 /** A command, proposal or broadcast. `seenMs` is when it first appeared. A Paxos ballot has no `text`. */

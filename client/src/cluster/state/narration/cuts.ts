@@ -1,6 +1,7 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { findConnectedComponents } from '../../../api/majorities.js';
 import type { CutLinks } from '../timeline/timeline-events.js';
+import { listRunning } from './current-state.js';
 import type { Narration } from './narration-state.js';
 
 /**
@@ -8,13 +9,12 @@ import type { Narration } from './narration-state.js';
  * Using the majority hides the fact that nodes learn of a cut at different times.
  */
 export function findCutLinksReportedByMajority({
-  members,
+  nodeTable,
   cuts,
-}: Pick<Narration, 'members' | 'cuts'>): CutLinks | null {
-  const running = [...members].filter(([, { isUp }]) => isUp);
-  const reported = running.map(([node, { incarnation }]) => {
+}: Pick<Narration, 'nodeTable' | 'cuts'>): CutLinks | null {
+  const reported = listRunning({ nodeTable }).map((node) => {
     const last = cuts.get(node);
-    return last?.incarnation === incarnation ? last.links : [];
+    return last !== undefined && last.incarnation === nodeTable.get(node)?.incarnation ? last.links : [];
   });
   return (
     reported.find(

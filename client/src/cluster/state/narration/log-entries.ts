@@ -96,7 +96,7 @@ export function detectOverwrites(
   before: Observation | null,
   when: EventTime,
 ): Narration {
-  const now = narration.members.get(node)?.observation ?? null;
+  const now = narration.nodeTable.get(node)?.observation ?? null;
   if (before === null || now === null) return narration;
   let next = narration;
   for (const entry of narration.uncommitted.values()) {
@@ -158,8 +158,8 @@ function findSameRequests(
 }
 
 /** Returns whether some node stores the entry at or below its commit index. */
-function isCommittedEntry({ members }: Narration, entry: CommandLogEntry): boolean {
-  for (const { observation } of members.values())
+function isCommittedEntry({ nodeTable }: Narration, entry: CommandLogEntry): boolean {
+  for (const { observation } of nodeTable.values())
     if (
       observation !== null &&
       observation.commitIndex >= entry.index &&

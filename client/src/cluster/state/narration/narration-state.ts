@@ -1,25 +1,9 @@
-import type { Epoch, Index, NodeId, Observation } from '@quorate/protocols/core';
+import type { Epoch, Index, NodeId } from '@quorate/protocols/core';
 import type { InternalLogEntryKind, TraceEvent } from '@quorate/runtime/trace';
+import type { KnownNode, NodeKnowledge, NodeTable } from '../../../room/observation/nodes/node-table.js';
 import type { CutLinks, TimelineEvent } from '../timeline/timeline-events.js';
 import type { CommandLogEntry } from './command-entry.js';
 import type { AcceptedProposals } from './proposals.js';
-
-/** The state of one node, limited to what is needed to describe the run on screen. */
-export type NodeStateForNarration = {
-  readonly incarnation: number;
-  readonly isUp: boolean;
-  /** Set if the trace confirms that this incarnation has crashed, as opposed to being unreachable. */
-  readonly hasReportedCrash?: true;
-  /** True if that crash was the user's press of Leave. */
-  readonly hasLeft?: boolean;
-  readonly role: string;
-  /** Set while a node is reachable again, but has not yet shown whether it has restarted. */
-  readonly isReturning?: boolean;
-  /** True if this node reports that it is the leader. Its `leader` field may also name it while it is a candidate. */
-  readonly hasLeaderRole: boolean;
-  readonly epoch: Epoch;
-  readonly observation: Observation | null;
-};
 
 /** A broadcast message and the nodes that have delivered it. */
 export type TrackedBroadcast = {
@@ -45,8 +29,8 @@ export type StoredTraceNote = Pick<
  * A summary of what has happened in a run, derived from the trace. It is immutable, and updates reuse the
  * parts that do not change.
  */
-export type Narration = {
-  readonly members: ReadonlyMap<NodeId, NodeStateForNarration>;
+export type Narration<Node extends NodeKnowledge = NodeKnowledge> = {
+  readonly nodeTable: NodeTable<Node>;
   /** The cut links that each node last reported, with the incarnation that made the report. */
   readonly cuts: ReadonlyMap<NodeId, { readonly incarnation: number; readonly links: CutLinks }>;
   /** The links that are currently cut. */
@@ -69,9 +53,12 @@ export type Narration = {
   readonly events: readonly TimelineEvent[];
 };
 
+/** A narration from which sentences may be built, because it has no unknown node. */
+export type KnownNarration = Narration<KnownNode>;
+
 /** The narration before anything has happened. A page uses it before the reducers have loaded. */
 export const emptyNarration: Narration = {
-  members: new Map(),
+  nodeTable: new Map(),
   cuts: new Map(),
   cut: [],
   uncommitted: new Map(),

@@ -5,6 +5,7 @@ import { isSweep, listSeeds } from '@quorate/protocols/testing/seeds.js';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { faultKinds, findSimulatedProtocol, runSeedSimulation } from '@quorate/simulator';
 import { expect, test } from 'vitest';
+import { createNodeTable } from '../../../../testing/api-fixtures.js';
 import { computePbftPrepareProgress } from '../../../protocols/pbft/narration.js';
 import { protocolViews } from '../../../protocols/registry.js';
 import { applyTraceEvent } from './narration.js';
@@ -72,23 +73,11 @@ test('the PREPARE count shown for a pending command is the lowest that any repli
       ),
     emptyNarration,
   );
-  const at = (executed: number): Narration => {
-    const member = (digest: string, prepares: number) => ({
-      incarnation: 1,
-      isUp: true,
-      role: 'backup',
-      hasLeaderRole: false,
-      epoch: 0,
-      observation: {
-        slots: { executed, shown: [{ sequence: 3, digest, prepares }] },
-      } as unknown as Observation,
-    });
-    const members = new Map([
-      ['ada', member('a', 2)],
-      ['jun', member('a', 3)],
-      ['lea', member('b', 1)],
-    ]);
-    return { ...withProposals, members };
+  const at = (executed: number) => {
+    const state = (digest: string, prepares: number) =>
+      ({ slots: { executed, shown: [{ sequence: 3, digest, prepares }] } }) as unknown as Observation;
+    const nodeTable = createNodeTable({ ada: state('a', 2), jun: state('a', 3), lea: state('b', 1) });
+    return { ...withProposals, nodeTable };
   };
   expect(computePbftPrepareProgress(at(2))).toMatchObject([{ command: { text: 'tea' }, votes: 2 }]);
   expect(computePbftPrepareProgress(at(3))).toEqual([]);

@@ -139,7 +139,7 @@ test('shows a closed tab as crashed after it briefly seemed to be present again'
   for (const [i, down] of [[node], [], [node]].entries())
     recording.addDown(clock, wallMs + 1 + i, new Set(down));
   const { narration } = recording.viewAt(clock, wallMs + 10);
-  expect(narration.members.get(node)?.isUp).toBe(false);
+  expect(narration.nodeTable.get(node)?.kind).toBe('crashed');
   expect(narration.events.at(-1)).toMatchObject({ kind: 'crashed', nodes: [node] });
 });
 
@@ -181,8 +181,8 @@ test('records only one crash when a node’s restart is reported while it is sti
     },
   ]);
   recording.addDown(clock, wallMs + 60, new Set());
-  const { members, events: timelineEvents } = recording.viewAt(clock, wallMs + 100).narration;
-  expect(members.get(node)?.isUp).toBe(true);
+  const { nodeTable, events: timelineEvents } = recording.viewAt(clock, wallMs + 100).narration;
+  expect(nodeTable.get(node)?.kind).toBe('unknown');
   expect(timelineEvents.slice(-2).map(({ kind }) => kind)).toEqual(['crashed', 'restarted']);
 });
 

@@ -1,5 +1,6 @@
 // @module-tag seeded
 
+import { emptyLogObservation } from '@quorate/protocols/core';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -33,7 +34,12 @@ function event(run: string, node: string, step: number, seq: number): TraceEvent
     case 3:
       return { ...envelope, type: 'lost', message, from: node, to: 'c', reason: 'cut' };
     default:
-      return { ...envelope, type: 'role', role: 'leader', epoch: step, leader: node };
+      return {
+        ...envelope,
+        type: 'state',
+        observation: { ...emptyLogObservation, role: 'leader', epoch: step, leader: node, detail: {} },
+        timers: {},
+      };
   }
 }
 

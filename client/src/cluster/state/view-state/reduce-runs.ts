@@ -23,8 +23,8 @@ export type RunViews = ReadonlyMap<RunId, RunView>;
 /** A batch of trace events from any number of runs. */
 export type MultiRunEventBatch = Required<Pick<ViewStateEventBatch, 'events' | 'nowMs' | 'down'>> &
   Pick<ViewStateEventBatch, 'hasSharedClock' | 'nodeClocks'> & {
-    /** A run that has been stopped. `down` does not apply to it, because its crashed nodes never restart. */
-    readonly stoppedRun?: RunId | null;
+    /** The only run to which `down` applies, if it does not apply to all. */
+    readonly downRun?: RunId | null;
   };
 
 /**
@@ -34,7 +34,7 @@ export type MultiRunEventBatch = Required<Pick<ViewStateEventBatch, 'events' | '
 export function applyEventsToRunViews(
   activeRuns: ReadonlyMap<RunId, TraceRules>,
   before: RunViews,
-  { events, stoppedRun, ...input }: MultiRunEventBatch,
+  { events, downRun, ...input }: MultiRunEventBatch,
 ): RunViews {
   const eventsByRun = byRun(events);
   const active = [...activeRuns.keys()];
@@ -42,7 +42,7 @@ export function applyEventsToRunViews(
   const after = new Map<RunId, RunView>();
   for (const run of ids) {
     const known = before.get(run) ?? { view: emptyViewState(run), backlog: [] };
-    const down = run === stoppedRun ? [...known.view.down] : input.down;
+    const down = downRun === undefined || run === downRun ? input.down : [...known.view.down];
     const batch = { ...input, run, down, events: eventsByRun.get(run) ?? [] };
     const rules = activeRuns.get(run);
     // A simulated cluster emits its whole past as the first batch.

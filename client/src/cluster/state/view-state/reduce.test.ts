@@ -160,7 +160,7 @@ describe('applyEventsToViewState', () => {
       run: 'r1',
       events: [back],
       nowMs: 1700,
-      down: ['a'],
+      down: [],
     });
     expect(up.nodes.get('a')?.nodeState).toBe('running');
   });
@@ -174,15 +174,15 @@ describe('applyEventsToViewState', () => {
       nowMs: 1500,
       down: ['a'],
     });
-    expect(gone.narration.members.get('a')?.isUp).toBe(false);
+    expect(gone.narration.nodeTable.get('a')?.kind).toBe('crashed');
     const again = applyEventsToViewState(protocolViews.raft.trace, gone, {
       run: 'r1',
       events: [],
       nowMs: 1600,
       down: [],
     });
-    expect(again.narration.members.get('a')?.isUp).toBe(true);
-    expect(reported(again)).toEqual(['crashed', 'restarted']);
+    expect(again.narration.nodeTable.get('a')?.kind).toBe('unknown');
+    expect(reported(again)).toEqual(['crashed']);
     const begun = event('a', { type: 'started', recovered: true }, { incarnation: 2, wallMs: 1700 });
     expect(reported(feed(again, [begun], 1700))).toEqual(['crashed', 'restarted']);
   });
@@ -195,7 +195,7 @@ describe('applyEventsToViewState', () => {
       event('a', { type: 'started', recovered: true }, { incarnation: 2 }),
       event('a', { type: 'crashed', why: 'closed' }, { incarnation: 2 }),
     ]);
-    expect(reopened.narration.members.get('a')?.isUp).toBe(false);
+    expect(reopened.narration.nodeTable.get('a')?.kind).toBe('crashed');
   });
 
   it('displays the state of a node’s protocol server, not that of its client', () => {
@@ -213,8 +213,10 @@ describe('applyEventsToViewState', () => {
 
   it('converts a node’s timers to the shared view clock', () => {
     const timers = { election: { setAtMs: 500, dueAtMs: 700 } };
-    const state = event('a', { type: 'state', observation, timers }, { atMs: 600, wallMs: 1000 });
-    const view = feed(feed(emptyViewState('r1'), [event('a', keyframe(1))]), [state]);
+    const start = feed(emptyViewState('r1'), [event('a', keyframe(1))]);
+    const view = feed(start, [
+      event('a', { type: 'state', observation, timers }, { atMs: 600, wallMs: 1000 }),
+    ]);
     const now = localToClusterTime(view.clock, 1000);
     expect(view.nodes.get('a')?.timers['election']).toEqual({ setMs: now - 100, dueMs: now + 100 });
   });

@@ -7,7 +7,8 @@ import {
   serverInstanceName,
 } from '@quorate/protocols/core';
 import type { TraceEvent } from '@quorate/runtime/trace';
-import { applyTraceEvent, markNodeCrashed, markNodeReachableAgain } from '../narration/narration.js';
+import { isDown, isLater } from '../../../room/observation/nodes/node-table.js';
+import { applyNodeInput, applyTraceEvent } from '../narration/narration.js';
 import type { TraceRules } from '../trace-rules.js';
 import {
   type DisplayClock,
@@ -120,38 +121,45 @@ class ViewStateDraft {
     this.#takeSpeed(event, localMs);
     const atMs = localToClusterTime(this.#state.clock, localMs);
     this.#tracedUntilMs.set(event.node, Math.max(atMs, this.#tracedUntilMs.get(event.node) ?? atMs));
-    if (this.#takeMessage(event, atMs, localMs <= this.#historyBeforeMs ? localMs : this.#nowMs)) return;
+    const isMessage = this.#takeMessage(
+      event,
+      atMs,
+      localMs <= this.#historyBeforeMs ? localMs : this.#nowMs,
+    );
+    const before = this.#state.narration;
+    const known = before.nodeTable.get(event.node);
+    if (isMessage && (known === undefined || known.isHeard)) return;
     // The room may have reported the crash before the trace did.
     const wasDown = event.type === 'crashed' && this.#node(event.node)?.nodeState === 'crashed';
+    const narration = applyTraceEvent(this.#rules, before, event, { atMs, seenMs: localMs });
+    const retries = toRetryLogItems(before.events, narration.events);
+    if (narration !== before) this.#state = { ...this.#state, narration };
+    if (event.incarnation > (known?.incarnation ?? event.incarnation)) this.#followTable(event.node, atMs);
     this.#takeNode(event, atMs);
-    const narration = applyTraceEvent(this.#rules, this.#state.narration, event, { atMs, seenMs: localMs });
-    const retries = toRetryLogItems(this.#state.narration.events, narration.events);
-    if (narration !== this.#state.narration) this.#state = { ...this.#state, narration };
+    if (narration.nodeTable !== before.nodeTable) this.#followTable(event.node, atMs);
+    if (isMessage) return;
     const logItem = wasDown ? null : toEventLogItem(this.#rules, event, atMs);
     if (logItem !== null) this.#state = addEventLogItem(this.#rules, this.#state, logItem);
     for (const item of retries) this.#state = addEventLogItem(this.#rules, this.#state, item);
   }
 
-  /**
-   * Updates which nodes are down. Nodes in `down` are marked as crashed, and nodes that are no longer in it
-   * are marked as back.
-   */
+  /** Applies the room's list of the nodes that are down. A node that is no longer in it is responding again. */
   takeDown(down: readonly NodeId[]): void {
-    const atMs = localToClusterTime(this.#state.clock, this.#nowMs);
-    for (const id of down) {
-      const node = this.#node(id);
-      if (this.#state.down.has(id) || node === undefined) continue;
-      // A node that became reachable again is up in the narration before it has reported anything.
-      if (node.nodeState !== 'running' && this.#state.narration.members.get(id)?.isUp !== true) continue;
-      this.#goDown({ node: id, incarnation: node.incarnation }, 'crashed', atMs);
-      const logItem = { atMs, node: id, epoch: 0, code: 'crashed', data: {} };
-      const narration = markNodeCrashed(this.#state.narration, id, { atMs, seenMs: this.#nowMs });
-      this.#state = { ...addEventLogItem(this.#rules, this.#state, logItem), narration };
-    }
-    for (const id of this.#state.down) {
-      if (down.includes(id)) continue;
-      const narration = markNodeReachableAgain(this.#state.narration, id, { atMs, seenMs: this.#nowMs });
+    const when = { atMs: localToClusterTime(this.#state.clock, this.#nowMs), seenMs: this.#nowMs };
+    for (const node of new Set([...down, ...this.#state.down])) {
+      const contact = down.includes(node) ? 'crashed' : 'responding';
+      const narration = applyNodeInput(
+        this.#rules,
+        this.#state.narration,
+        { type: 'contact', node, contact },
+        when,
+      );
+      const wasRunning = this.#node(node)?.nodeState === 'running';
       this.#state = { ...this.#state, narration };
+      this.#followTable(node, when.atMs);
+      const logItem = { atMs: when.atMs, node, epoch: 0, code: 'crashed', data: {} };
+      if (wasRunning && contact === 'crashed')
+        this.#state = addEventLogItem(this.#rules, this.#state, logItem);
     }
     this.#state = { ...this.#state, down: new Set(down) };
   }
@@ -217,23 +225,20 @@ class ViewStateDraft {
     switch (event.type) {
       case 'keyframe':
         if (event.observation !== null && event.instance === serverInstanceName) {
-          const { observation, digest } = event;
-          this.#takeBatches(event.node, observation);
-          this.#observe(event, atMs, { observation, digest });
+          this.#takeBatches(event.node, event.observation);
+          this.#observe(event, atMs, event.observation);
+          this.#change(event, (node) => ({ ...node, digest: event.digest }));
         }
         return;
       case 'state':
         if (event.instance !== serverInstanceName) return;
         this.#logStateChange(event, atMs);
         this.#takeBatches(event.node, event.observation);
-        this.#observe(event, atMs, { observation: event.observation });
+        this.#observe(event, atMs, event.observation);
         return;
       case 'speed':
         if (this.#node(event.node) !== undefined)
           this.#change(event, (node) => ({ ...node, pausedAtMs: event.paused ? event.atMs : undefined }));
-        return;
-      case 'role':
-        if (event.instance === serverInstanceName) this.#takeRole(event);
         return;
       case 'snapshot':
         if (event.phase === 'installed' && event.instance === serverInstanceName)
@@ -249,37 +254,10 @@ class ViewStateDraft {
         this.#change(event, (node) => ({ ...node, digest: event.digest }));
         return;
       case 'started':
-        this.#change(event, (node) => ({
-          ...node,
-          // A late event does not revive a node that has gone down since.
-          nodeState:
-            this.#state.down.has(node.id) && event.incarnation === node.incarnation
-              ? node.nodeState
-              : 'running',
-          incarnation: event.incarnation,
-          sinceMs: atMs,
-          // A restarted node rebuilds its store.
-          digest: event.incarnation > node.incarnation ? null : node.digest,
-        }));
-        return;
-      case 'stopped':
-      case 'crashed':
-        this.#goDown(event, event.type, atMs);
+        this.#change(event, (node) => ({ ...node, sinceMs: atMs }));
         return;
       default:
     }
-  }
-
-  /**
-   * Applies a node's role change without waiting for its next full state report, so that jumping to an
-   * election already shows the new leader.
-   */
-  #takeRole(event: TraceEvent & { readonly type: 'role' }): void {
-    const node = this.#node(event.node);
-    if (node?.incarnation !== event.incarnation || node.observation === null) return;
-    const { role, epoch, leader } = event;
-    const observation = { ...node.observation, role, epoch, leader };
-    this.#change(event, () => ({ ...node, observation }));
   }
 
   #logStateChange(event: TraceEvent & { readonly type: 'state' }, atMs: number): void {
@@ -315,32 +293,41 @@ class ViewStateDraft {
     if (batches !== this.#state.batches) this.#state = { ...this.#state, batches };
   }
 
-  #goDown(target: NodeIncarnation, nodeState: 'crashed' | 'stopped', atMs: number): void {
-    if (target.incarnation < (this.#node(target.node)?.incarnation ?? 0)) return;
-    this.#flights.inboxLost(target.node, atMs);
-    this.#change(target, (node) => ({
-      ...node,
-      nodeState,
-      sinceMs: atMs,
-      timers: {},
-      leases: endLeases(node.leases, atMs),
-    }));
+  /** Copies a node's entry in the table to its view. A node that goes down loses its inbox, timers and leases. */
+  #followTable(id: NodeId, atMs: number): void {
+    const known = this.#state.narration.nodeTable.get(id);
+    if (known === undefined || known.incarnation === 0) return;
+    this.#change({ node: id, incarnation: known.incarnation }, (node) => {
+      const { kind, incarnation, ending } = known;
+      const isRestarted = incarnation > node.incarnation;
+      const downState = ending?.kind === 'stopped' ? 'stopped' : 'crashed';
+      const nodeState = isDown(known)
+        ? downState
+        : kind === 'up' || known.traced?.incarnation !== incarnation
+          ? 'running'
+          : node.nodeState;
+      const observation = known.observation ?? node.observation;
+      const next = { ...node, incarnation, nodeState, observation } as const;
+      // A restarted node rebuilds its store.
+      if (isRestarted) return { ...next, sinceMs: atMs, digest: null };
+      if (nodeState === node.nodeState) return next;
+      if (nodeState === 'running') return { ...next, sinceMs: atMs };
+      this.#flights.inboxLost(id, atMs);
+      return { ...next, sinceMs: atMs, timers: {}, leases: endLeases(node.leases, atMs) };
+    });
   }
 
   #observe(
     event: Extract<TraceEvent, { type: 'state' | 'keyframe' }>,
     atMs: number,
-    change: Partial<NodeView>,
+    observation: Observation,
   ): void {
+    if (isLater(this.#state.narration.nodeTable.get(event.node)?.traced ?? null, event)) return;
     this.#change(event, (node) => ({
       ...node,
-      ...change,
       ...convertTimers(node, event, atMs),
-      nodeState: 'running',
-      incarnation: event.incarnation,
-      sinceMs: node.nodeState === 'running' ? node.sinceMs : atMs,
-      overwritten: trackOverwrites(node, change.observation),
-      leases: updateLeases(node.leases, atMs, change.observation?.lease, atMs - event.atMs),
+      overwritten: trackOverwrites(node, observation),
+      leases: updateLeases(node.leases, atMs, observation.lease, atMs - event.atMs),
     }));
   }
 
@@ -348,14 +335,9 @@ class ViewStateDraft {
     return (this.#nodes ?? this.#state.nodes).get(id);
   }
 
-  #newNodeView({ node, incarnation }: NodeIncarnation): NodeView {
-    const made = newNodeView(node, incarnation);
-    return this.#state.down.has(node) ? { ...made, nodeState: 'crashed' } : made;
-  }
-
   /** Updates a node's view, ignoring late events from an earlier incarnation. */
   #change(event: NodeIncarnation, change: (node: NodeView) => NodeView): void {
-    const node = this.#node(event.node) ?? this.#newNodeView(event);
+    const node = this.#node(event.node) ?? newNodeView(event.node, event.incarnation);
     if (event.incarnation < node.incarnation) return;
     this.#nodes ??= new Map(this.#state.nodes);
     this.#nodes.set(event.node, change(node));

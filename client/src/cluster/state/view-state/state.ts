@@ -5,6 +5,7 @@ import type {
   MessageId,
   MessageLossReason,
 } from '@quorate/runtime/trace';
+import type { NodeKnowledge } from '../../../room/observation/nodes/node-table.js';
 import { emptyNarration, type Narration } from '../narration/narration-state.js';
 import { createDisplayClock, type DisplayClock } from './clock.js';
 import type { DeliveriesByNode, SpreadByBroadcast } from './deliveries.js';
@@ -27,7 +28,10 @@ export type EntryContent = {
   readonly members?: { readonly current: readonly NodeId[]; readonly next: readonly NodeId[] };
 };
 
-/** The state of one node as reconstructed from its trace. Times are in the view's cluster time. */
+/**
+ * What the figures draw of one node. `incarnation`, `nodeState` and `observation` are copied from its entry in the table of
+ * nodes. Times are in the view's cluster time.
+ */
 export type NodeView = {
   readonly id: NodeId;
   readonly incarnation: number;
@@ -90,7 +94,7 @@ export type EventLogItem = {
 };
 
 /** The state from which the cluster view is drawn, derived from the trace events of one run. */
-export type ViewState = {
+export type ViewState<Node extends NodeKnowledge = NodeKnowledge> = {
   readonly run: RunId | null;
   readonly clock: DisplayClock;
   readonly nodes: ReadonlyMap<NodeId, NodeView>;
@@ -105,7 +109,7 @@ export type ViewState = {
   readonly deliveries: DeliveriesByNode;
   readonly batches: NodeDigests;
   readonly spread: SpreadByBroadcast;
-  readonly narration: Narration;
+  readonly narration: Narration<Node>;
   /** The event log, oldest first. */
   readonly eventLog: readonly EventLogItem[];
   /** The nodes whose tab or worker the room knows to be down. A killed node cannot report this itself. */

@@ -6,7 +6,7 @@ import type { LogCell } from '../../../figure/parts/logs.js';
 import { network } from '../../../figure/parts/network.js';
 import { keepLatest, type TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
-import type { NarratedRun } from '../../../protocols/protocol-view.js';
+import type { DisplayedRun } from '../../../protocols/protocol-view.js';
 import { getSuspects } from '../../../protocols/reliable/view.js';
 import { text } from './text.js';
 
@@ -90,7 +90,7 @@ function describeRow(run: TracedRun, observer: NodeId, node: NodeId, ticks: read
 }
 
 /** Draws whom each node suspects, with a row per failure detector. Returns undefined once there are deliveries to show. */
-export function drawSuspicions({ state, quorum: { voters }, nameOf, self }: NarratedRun): Panel | undefined {
+export function drawSuspicions({ state, quorum: { voters }, nameOf, self }: DisplayedRun): Panel | undefined {
   if (state.narration.broadcasts.size > 0) return undefined;
   const labels = text.value.figure;
   const rows = voters.map((observer) => {

@@ -3,7 +3,7 @@ import { defineRound, type RoundContext } from '../../../activities/lab/lab.js';
 import { defineRoundText } from '../../../activities/lab/prose.js';
 import {
   clearBreakpoints,
-  findLeader,
+  findClaimant,
   isIsolated,
   labSpeed,
   listUp,
@@ -27,7 +27,7 @@ const maxSlowRate = 0.01;
 const electionTimeout = { event: 'timeout', timer: electionTimer } as const;
 
 function findLeaseHolder(context: Context, among?: readonly NodeId[]) {
-  const found = findLeader(context.stage, among);
+  const found = findClaimant(context.stage, among);
   const latest = found && findLatestState(context, found.leader);
   if (!latest?.observation?.lease?.heldUntilMs) return undefined;
   const { node: leader, incarnation, seq: leaseSeq, observation } = latest;

@@ -4,7 +4,6 @@ import { defineRoundText } from '../../../activities/lab/prose.js';
 import { labSpeed } from '../../../activities/lab/round-parts.js';
 import { takeNodes } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
-import { isKnownToBeDown } from '../../../api/availability.js';
 import { defineProse } from '../../../ui/text/prose.js';
 import prose from './en.md';
 import type { SecretFacts, ViewChangeFacts } from './facts.js';
@@ -46,9 +45,7 @@ const viewChange = defineRound<ViewChangeFacts>({
         return view !== undefined && { facts: { view, primary: getPrimary(view) } };
       },
       remark({ stage, facts }) {
-        const isDown = stage.cluster.nodes.value.some(
-          (tab) => tab.id === facts.oldPrimary && isKnownToBeDown(tab),
-        );
+        const isDown = stage.isKnownToBeDown(facts.oldPrimary);
         const states = stage.status.voters.flatMap((node) => stage.observe(node) ?? []);
         return (
           isDown &&

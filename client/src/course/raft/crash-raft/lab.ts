@@ -3,7 +3,7 @@ import { defineRound, type Lab, type RoundContext } from '../../../activities/la
 import { defineRoundText } from '../../../activities/lab/prose.js';
 import {
   clearBreakpoints,
-  findLeader,
+  findClaimant,
   haveAllDecided,
   isIsolated,
   isKnownToBeUp,
@@ -45,7 +45,7 @@ async function setUpWithCommand(stage: Stage, players: readonly NodeId[]) {
   await stage.until(() => haveAllDecided(stage, pizza));
   // An election that began before the breakpoint may have replaced the first leader.
   const followed = await untilCommonLeader(stage, players);
-  const { leader, term } = await stage.until(() => findLeader(stage, [followed]));
+  const { leader, term } = await stage.until(() => findClaimant(stage, [followed]));
   return { ...facts, pizza, leader, oldLeader: leader, oldTerm: term };
 }
 
@@ -53,11 +53,11 @@ const releaseAll = ({ stage }: Context) => clearBreakpoints(stage);
 
 /** Explains why a follower's crash or isolation causes no election among the others. */
 function remarkOnFollower({ stage, players, facts }: Context) {
-  const { leader } = findLeader(stage) ?? {};
+  const { leader } = stage.status;
   const connected = stage.status.voters.filter(
     (node) => isKnownToBeUp(stage, node) && !isIsolated(stage, node),
   );
-  if (leader === undefined || !connected.includes(leader) || connected.length < facts.majority) return false;
+  if (leader === null || !connected.includes(leader) || connected.length < facts.majority) return false;
   const [crashed] = listDown(stage);
   const node = crashed ?? players.find((each) => isIsolated(stage, each));
   return (
@@ -174,7 +174,7 @@ function listConflicts({ history }: Context) {
 }
 
 function listLeaders(stage: Stage): readonly NodeId[] {
-  return listUp(stage).filter((node) => findLeader(stage, [node]) !== undefined);
+  return listUp(stage).filter((node) => findClaimant(stage, [node]) !== undefined);
 }
 
 const twoLeaders = defineRound<RaftFacts>({

@@ -1,7 +1,8 @@
 import type { NodeId } from '@quorate/protocols/core';
 import type { TrackedBroadcast } from '../../../cluster/state/narration/narration-state.js';
-import { clusterToLocalTime } from '../../../cluster/state/view-state/clock.js';
+import { clusterToLocalTime, eventToLocalTime } from '../../../cluster/state/view-state/clock.js';
 import type { ViewState } from '../../../cluster/state/view-state/state.js';
+import { isLater } from '../../../room/observation/nodes/node-table.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import type { Episode, NarratedRun, Progress } from '../../protocol-view.js';
 import { type BroadcastText, broadcastText } from './text.js';
@@ -20,10 +21,10 @@ type Spread = TrackedBroadcast & {
   readonly hasSenderCrashed: boolean;
 };
 
-/** How long the last messages of a crashed sender may take to appear in the trace, in ms on this tab's clock. */
-const crashSettleMs = 1_000;
+/** How long a delivery, or the last messages of a crashed sender, may take to appear in the trace, in ms on this tab's clock. */
+const traceDelayMs = 1_000;
 
-/** Describes what has become of the latest broadcast, and why. Returns null while this page lacks the nodes' traces. */
+/** Describes what has become of the latest broadcast, and why. Returns null if that depends on a late trace. */
 export function describeBroadcast(
   run: NarratedRun,
   episode: Episode,
@@ -31,11 +32,8 @@ export function describeBroadcast(
   { isNeverRelayed = false, isLogged = false }: BroadcastTraits,
 ): Progress | null {
   const [text, { state }] = [broadcastText.value, run];
-  const { members, broadcasts } = state.narration;
-  const isReported = (node: NodeId) =>
-    state.nodes.get(node)?.observation || state.down.has(node) || run.wasSilent(node);
-  if (!run.quorum.voters.every(isReported)) return null;
-  const nodes = [...new Set([...run.quorum.voters, ...members.keys(), ...Object.keys(run.status.nodes)])];
+  const { nodeTable, broadcasts } = state.narration;
+  const nodes = [...new Set([...run.quorum.voters, ...nodeTable.keys()])];
   const [id, broadcast] = [...broadcasts].at(-1) ?? [];
   if (id === undefined || broadcast === undefined) {
     const isKnown =
@@ -47,19 +45,21 @@ export function describeBroadcast(
   // Until a Byzantine sender has reported the original, the known copy may be an altered one.
   if (run.isKnownByzantine(origin) && isRunning(state, origin) && !deliveredBy.has(origin)) return null;
   const missing = nodes.filter(
-    (node) => node !== origin && !deliveredBy.has(node) && run.tabOf(node)?.presence !== 'left',
+    (node) => node !== origin && !deliveredBy.has(node) && nodeTable.get(node)?.kind !== 'gone',
   );
   const hasSenderCrashed =
-    (!isRunning(state, origin) && !run.wasSilent(origin)) ||
+    (!isRunning(state, origin) && !isSilent(state, origin)) ||
     readCount(state, origin, 'incarnation') > originIncarnation;
   const spread = { ...broadcast, run, own, id, missing, hasSenderCrashed };
   const sentMs = deliveredBy.get(origin)?.seenMs;
-  const waiting = missing.filter((node) => isRunning(state, node) && hasAllDeliveries(run, node, sentMs));
-  if (waiting.length === 0) return describeDelivery(spread, episode);
-  // A sender that has just returned may or may not have kept its memory.
-  if (isRunning(state, origin) && members.get(origin)?.role === '') return null;
+  const running = missing.filter((node) => isRunning(state, node));
+  const waiting = running.filter((node) => hasAllDeliveries(run, node, sentMs));
+  const isLate = (node: NodeId): boolean =>
+    (findUntracedDeliveryMs(run, node) ?? Infinity) < run.nowMs - traceDelayMs;
+  if (waiting.length === 0 || running.some(isLate)) return describeDelivery(spread, episode);
   const hasForgotten = (node: NodeId): boolean =>
-    !isLogged && (deliveredBy.get(node)?.lastIncarnation ?? Infinity) < (members.get(node)?.incarnation ?? 0);
+    !isLogged &&
+    (deliveredBy.get(node)?.lastIncarnation ?? Infinity) < (nodeTable.get(node)?.incarnation ?? 0);
   const sources = nodes
     .filter((node) => isRunning(state, node) && !waiting.includes(node) && !hasForgotten(node))
     .filter((node) => (node === origin ? !hasSenderCrashed || isLogged : !isNeverRelayed));
@@ -93,15 +93,8 @@ function describeWait(
       (event) => event.kind === 'crashed' && event.nodes.includes(origin),
     );
     const isInFlight = [...flights.values()].some(({ to, info }) => info.entries > 0 && waiting.includes(to));
-    // A node's summary can report a delivery before its trace does.
-    const isTraceLate =
-      run.isLive &&
-      waiting.some(
-        (node) =>
-          Number(run.status.nodes[node]?.observation.detail['delivered']) >
-          readCount(run.state, node, 'delivered'),
-      );
-    if (isInFlight || isTraceLate || (crash !== undefined && run.nowMs - crash.seenMs < crashSettleMs))
+    const isUntraced = waiting.some((node) => findUntracedDeliveryMs(run, node) !== undefined);
+    if (isInFlight || isUntraced || (crash !== undefined && run.nowMs - crash.seenMs < traceDelayMs))
       return working(own.senderCrashedWhy);
     if (!isNeverRelayed) return blocked(text.noHolderWhy);
     return hasSenderCrashed
@@ -156,7 +149,7 @@ function describeDelivery(spread: Spread, { returned, sinceMs }: Episode): Progr
   if (missing.length > 0) {
     const reached = new Set([origin, ...deliveredBy.keys()]).size;
     const isUnreported = missing.some((node) => isRunning(run.state, node));
-    const isExact = !isUnreported && !missing.some((node) => run.wasSilent(node));
+    const isExact = !isUnreported && !missing.some((node) => isSilent(run.state, node));
     return {
       stage: isUnreported ? 'changed' : 'decided',
       text: text.reached(sender, value, reached, reached + missing.length, isExact),
@@ -197,21 +190,39 @@ function hasAllDeliveries(
   // The time is 0 if this page has not seen the node start, or has started together with it.
   const startedMs = state.nodes.get(node)?.sinceMs ?? 0;
   const wasRunning =
-    (startedMs > 0 || node === self) && clusterToLocalTime(state.clock, startedMs) + crashSettleMs < sinceMs;
+    (startedMs > 0 || node === self) && clusterToLocalTime(state.clock, startedMs) + traceDelayMs < sinceMs;
   const { before = 0, shown = [] } = state.deliveries.get(node) ?? {};
   const incarnations = [...state.tallies.keys()].filter((key) => key.startsWith(`${node} `)).length;
   return (
     (wasRunning || incarnations >= readCount(state, node, 'incarnation')) &&
-    before + shown.length >= readCount(state, node, 'delivered')
+    before + shown.length >=
+      Number(state.narration.nodeTable.get(node)?.traced?.observation.detail['delivered'])
   );
 }
 
-function readCount({ nodes }: ViewState, node: NodeId, field: 'delivered' | 'incarnation'): number {
-  return Number(nodes.get(node)?.observation?.detail[field]);
+/** Returns the local time of a node's summary if it counts a delivery that the node's trace still lacks. */
+function findUntracedDeliveryMs(
+  { state: { narration, clock } }: NarratedRun,
+  node: NodeId,
+): number | undefined {
+  const { summary, traced } = narration.nodeTable.get(node) ?? {};
+  const [reported, known] = [summary, traced].map((each) =>
+    Number(each?.observation.detail['delivered'] ?? 0),
+  );
+  if (!summary || !isLater(summary, traced ?? null) || reported === known) return undefined;
+  return clock.offsets.has(node) ? eventToLocalTime(clock, node, summary.wallMs) : Number.NEGATIVE_INFINITY;
 }
 
-function isRunning({ narration, down }: ViewState, node: NodeId): boolean {
-  return narration.members.get(node)?.isUp === true && !down.has(node);
+function readCount({ narration }: ViewState, node: NodeId, field: 'delivered' | 'incarnation'): number {
+  return Number(narration.nodeTable.get(node)?.observation?.detail[field]);
+}
+
+function isRunning({ narration }: ViewState, node: NodeId): boolean {
+  return narration.nodeTable.get(node)?.kind === 'up';
+}
+
+function isSilent({ narration }: ViewState, node: NodeId): boolean {
+  return narration.nodeTable.get(node)?.kind === 'silent';
 }
 
 function listNames({ name }: NarratedRun, nodes: readonly NodeId[]): readonly string[] {

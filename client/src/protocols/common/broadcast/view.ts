@@ -1,6 +1,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { evictOldest, formatBroadcastId } from '@quorate/protocols/core';
 import type { TraceEvent } from '@quorate/runtime/trace';
+import { listRunning } from '../../../cluster/state/narration/current-state.js';
 import type { Narration, TrackedBroadcast } from '../../../cluster/state/narration/narration-state.js';
 import {
   type EventTime,
@@ -10,7 +11,7 @@ import {
 import { hasCountedAllCopies } from '../../../cluster/state/view-state/deliveries.js';
 import { countMissingEvents } from '../../../cluster/state/view-state/trace-counts.js';
 import { combineText } from '../../protocol-text.js';
-import type { NarratedRun, ProtocolView, StoredTable } from '../../protocol-view.js';
+import type { DisplayedRun, ProtocolView, StoredTable } from '../../protocol-view.js';
 import { labelsText } from '../text.js';
 import { type BroadcastTraits, describeBroadcast } from './describe.js';
 import { broadcastFigure } from './figure.js';
@@ -35,7 +36,7 @@ export function createBroadcastView(
 }
 
 /** Lists the broadcasts, with the hops and copies of each if this page has seen them all. */
-function listStored({ state, nameOf }: NarratedRun): readonly StoredTable[] {
+function listStored({ state, nameOf }: DisplayedRun): readonly StoredTable[] {
   const text = labelsText.value;
   const missed = countMissingEvents(state.tallies).events;
   const rows = [...state.narration.broadcasts].map(([id, { origin, text: value, deliveredBy }]) => {
@@ -55,7 +56,7 @@ const maxBroadcasts = 64;
 function trackDeliveries(narration: Narration, event: TraceEvent, when: EventTime): Narration {
   if (event.type !== 'delivery') return narration;
   const { node, origin, originIncarnation, relayedBy, preview: text } = event;
-  const { members, broadcasts } = narration;
+  const { broadcasts } = narration;
   const name = formatBroadcastId(event);
   const first = broadcasts.get(name);
   // The sender's own copy is the original, even if an altered one was reported first.
@@ -73,7 +74,7 @@ function trackDeliveries(narration: Narration, event: TraceEvent, when: EventTim
   const next = new Map(broadcasts).set(name, now);
   evictOldest(next, maxBroadcasts);
   if (known?.deliveredBy.has(node)) return { ...narration, broadcasts: next };
-  const isDeliveredByAll = [...members].every(([id, { isUp }]) => !isUp || now.deliveredBy.has(id));
+  const isDeliveredByAll = listRunning(narration).every((id) => now.deliveredBy.has(id));
   const timelineEvent: TimelineEvent | null = isDeliveredByAll
     ? { ...when, kind: 'delivered-by-all', text }
     : known === undefined

@@ -1,12 +1,9 @@
-import { emptyLogObservation, serverInstanceName } from '@quorate/protocols/core';
+import { serverInstanceName } from '@quorate/protocols/core';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { expect, test } from 'vitest';
+import { createNodeTable, omitUnknown } from '../../../../testing/api-fixtures.js';
 import { applyTraceEvent } from '../../../cluster/state/narration/narration.js';
-import {
-  emptyNarration,
-  type Narration,
-  type NodeStateForNarration,
-} from '../../../cluster/state/narration/narration-state.js';
+import { emptyNarration, type Narration } from '../../../cluster/state/narration/narration-state.js';
 import { emptyViewState } from '../../../cluster/state/view-state/state.js';
 import { protocolViews } from '../../registry.js';
 
@@ -19,14 +16,16 @@ function narrate(narration: Narration, protocol: keyof typeof protocolViews = 'r
   const progress = view.describeRun(
     {
       text: view.text.value,
-      state: { ...emptyViewState('run'), narration },
+      state: {
+        ...emptyViewState('run'),
+        narration: { ...narration, nodeTable: omitUnknown(narration.nodeTable) },
+      },
       nowMs: 0,
-      quorum: { voters: [...narration.members.keys()], needed: 2 },
-      status: { voters, nodes: {}, options: null },
+      quorum: { voters: [...narration.nodeTable.keys()], needed: 2 },
+      status: { voters, options: null },
       nameOf: String,
       name: String,
       self: null,
-      wasSilent: () => false,
       tabOf: () => undefined,
       isKnownByzantine: () => false,
     },
@@ -38,11 +37,11 @@ function narrate(narration: Narration, protocol: keyof typeof protocolViews = 'r
 function narrationOf(members: {
   readonly [node: string]: readonly [role: string, epoch: number];
 }): Narration {
-  const all = Object.entries(members).map(([node, [role, epoch]]): [string, NodeStateForNarration] => [
+  const states = Object.entries(members).map(([node, [role, epoch]]) => [
     node,
-    { incarnation: 1, isUp: true, role, hasLeaderRole: role === 'leader', epoch, observation: null },
+    { role, epoch, leader: role === 'leader' ? node : null },
   ]);
-  return { ...emptyNarration, members: new Map(all) };
+  return { ...emptyNarration, nodeTable: createNodeTable(Object.fromEntries(states)) };
 }
 
 test('the headline reports an election instead of the old leader once there is a candidate in a newer term', () => {
@@ -69,7 +68,15 @@ test.each([
 });
 
 function withNote(narration: Narration, node: string, code: string, data: object): Narration {
-  const note = { type: 'note', instance: serverInstanceName, node, code, data } as TraceEvent;
+  const note = {
+    type: 'note',
+    instance: serverInstanceName,
+    incarnation: 1,
+    seq: 2,
+    node,
+    code,
+    data,
+  } as TraceEvent;
   return applyTraceEvent(protocolViews.raft.trace, narration, note, { atMs: 0, seenMs: 0 });
 }
 
@@ -85,22 +92,12 @@ test.each([
   [null, 'timed out'],
   ['n3', 'Split vote'],
 ])('with two candidates and a third vote for %s, the headline says “%s”', (third, phrase) => {
-  const votes: { readonly [node: string]: string | null } = { n1: 'n1', n2: 'n2', n3: third };
-  const narration = narrationOf({
-    n1: ['candidate', 6],
-    n2: ['candidate', 6],
-    n3: [third === 'n3' ? 'candidate' : 'follower', 6],
+  const nodeTable = createNodeTable({
+    n1: { role: 'candidate', epoch: 6, detail: { votedFor: 'n1' } },
+    n2: { role: 'candidate', epoch: 6, detail: { votedFor: 'n2' } },
+    n3: { role: third === 'n3' ? 'candidate' : 'follower', epoch: 6, detail: { votedFor: third } },
   });
-  const members = new Map(
-    [...narration.members].map(([node, member]) => {
-      const detail = { votedFor: votes[node] ?? null };
-      return [
-        node,
-        { ...member, observation: { ...emptyLogObservation, role: member.role, epoch: 6, detail } },
-      ];
-    }),
-  );
-  const headlineAfter = (notes: Narration['notes']) => narrate({ ...narration, members, notes });
+  const headlineAfter = (notes: Narration['notes']) => narrate({ ...emptyNarration, nodeTable, notes });
   const refusal = { node: 'n2', code: 'vote-refused', data: { to: 'n1', term: 6 }, seenMs: 0 };
   expect(headlineAfter([refusal])).toContain(phrase);
   expect(headlineAfter([]), 'before any RequestVote is answered').toContain('timed out');

@@ -6,22 +6,22 @@ import {
   type SubmittedCommand,
 } from '../../../cluster/state/narration/command-entry.js';
 import {
-  findLatestLedEpoch,
-  findLeaders,
+  findEpoch,
   findSubmissionMs,
-  isAloneInEpoch,
   listReachable,
   type Submission,
 } from '../../../cluster/state/narration/current-state.js';
 import { isReportedAsRetry } from '../../../cluster/state/narration/log-entries.js';
-import type { Narration } from '../../../cluster/state/narration/narration-state.js';
+import type { KnownNarration } from '../../../cluster/state/narration/narration-state.js';
 import type { TimelineEvent } from '../../../cluster/state/timeline/timeline-events.js';
 import { localToClusterTime } from '../../../cluster/state/view-state/clock.js';
+import { findLatestLedEpoch, findLeader, listClaimants } from '../../../room/observation/nodes/leader.js';
+import { findCurrentState } from '../../../room/observation/nodes/node-table.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { joinSentences } from '../../../ui/text/sentence.js';
 import type { ConsensusText } from '../../protocol-text.js';
 import type { Episode, NarratedRun, Progress } from '../../protocol-view.js';
-import { countSupporters, describeMissingQuorum, hasQuorum, isAwaitingReports } from '../quorum.js';
+import { countSupporters, describeMissingQuorum, hasQuorum } from '../quorum.js';
 import { eventText, quorumText } from '../text.js';
 import type { CommandInVoting, HeadlineRules } from './headline-rules.js';
 import { logText } from './text.js';
@@ -61,13 +61,12 @@ const overdueMs = 4_000;
 
 /**
  * Describes a replicated log's progress in an episode: a missing quorum, else a change of leader, else a command under way,
- * else the latest outcome, else the leader. Returns null if that depends on a missing report.
+ * else the latest outcome, else the leader.
  */
-export function describeLog<Step extends string>(given: LogContext<Step>): Progress | null {
+export function describeLog<Step extends string>(given: LogContext<Step>): Progress {
   const { state, quorum } = given.run;
-  const members = new Map([...state.narration.members].filter(([node]) => quorum.voters.includes(node)));
-  if (members.size === 0) return null;
-  const narration = { ...state.narration, members };
+  const nodeTable = new Map([...state.narration.nodeTable].filter(([node]) => quorum.voters.includes(node)));
+  const narration = { ...state.narration, nodeTable };
   const context = { ...given, run: { ...given.run, state: { ...state, narration } } };
   const { run, episode, rules, own } = context;
   const pending = findPending(rules, narration);
@@ -78,58 +77,37 @@ export function describeLog<Step extends string>(given: LogContext<Step>): Progr
     const countdown = describeCountdown({ ...context, episode: { ...episode, withholding: [] } });
     return { ...blocked, ...(countdown !== null && { countdown }) };
   }
-  const [newest = '', stale] = findLeaders(narration);
-  // A stale leader does not regain its office when its successor crashes.
-  const leader = (members.get(newest)?.epoch ?? -1) >= findLatestLedEpoch(narration) ? newest : undefined;
-  // A node that has just returned may be the leader.
-  const ledEpoch = members.get(leader ?? '')?.epoch ?? -1;
-  if ([...members.values()].some(({ isUp, role, epoch }) => isUp && role === '' && epoch > ledEpoch))
-    return null;
+  const leader = findLeader(nodeTable);
   const change = rules.findLeaderChange(narration, quorum);
-  // A follower learns of an epoch from another node, whose trace is then late.
-  const isAhead = [...members].some(([node, { isUp, epoch, observation }]) => {
-    const followed = members.get(observation?.leader ?? '');
-    return isUp && (isAloneInEpoch(members, node, epoch) || (followed?.isUp && followed.epoch < epoch));
-  });
-  if (leader === undefined && change === null && isAhead) return null;
   const explain = (progress: Progress, step?: Step): Progress => ({
     ...progress,
     why: rules.explainLeadership?.(given.run, episode, step) ?? progress.why,
   });
-  const describe = (): Progress => {
-    // Candidates without a quorum would hide the leader's commits until the network heals.
-    const canWin = change?.overridesLeader && change.nodes.some((node) => hasQuorum(run, episode, node));
-    if (change !== null && (leader === undefined || canWin)) {
-      const { text, why } = own.leaderChanges[change.step];
-      const reason = why(change.epoch, quorum.needed, quorum.voters.length);
-      return explain({ stage: 'electing', text: text(change.nodes.map(run.name)), why: reason }, change.step);
-    }
-    if (leader === undefined) return explain(describeWaitForLeader(context, run.text.wording.noLeader));
-    return (
-      describeCommand(context, pending) ??
-      describeFailingLeader(context) ??
-      explainStaleLeader(run, explain(describeLeader(context, leader)), leader, stale)
-    );
-  };
-  const progress = describe();
-  const followers = [...members.values()].filter(
-    (each) => each.isUp && each.observation?.leader === (leader ?? ''),
+  // Candidates without a quorum would hide the leader's commits until the network heals.
+  const canWin = change?.overridesLeader && change.nodes.some((node) => hasQuorum(run, episode, node));
+  if (change !== null && (leader === null || canWin)) {
+    const { text, why } = own.leaderChanges[change.step];
+    const reason = why(change.epoch, quorum.needed, quorum.voters.length);
+    return explain({ stage: 'electing', text: text(change.nodes.map(run.name)), why: reason }, change.step);
+  }
+  if (leader === null) return explain(describeWaitForLeader(context, run.text.wording.noLeader));
+  return (
+    describeCommand(context, pending) ??
+    describeFailingLeader(context) ??
+    explainStaleLeader(run, explain(describeLeader(context, leader)), leader)
   );
-  return progress.stage === 'decided' || followers.length >= quorum.needed || !isAwaitingReports(run)
-    ? progress
-    : null;
 }
 
 /** Returns the newest command that a leader is trying to commit. */
 function findPending(
   rules: Pick<HeadlineRules, 'findCommandsInVoting'>,
-  narration: Narration,
+  narration: KnownNarration,
 ): Pending | undefined {
   const inLogs = [...narration.uncommitted.values()].flatMap((entry) => {
     // A later leader may have committed the same command.
     if (hasCommitted(narration, entry)) return [];
-    const leader = findLeaders(narration).find((node) => {
-      const observation = narration.members.get(node)?.observation;
+    const leader = listClaimants(narration.nodeTable).find((node) => {
+      const observation = narration.nodeTable.get(node)?.observation;
       return observation && observation.commitIndex < entry.index && hasLogEntry(observation, entry);
     });
     return leader === undefined
@@ -139,23 +117,23 @@ function findPending(
   return rules.findCommandsInVoting?.(narration).at(-1) ?? inLogs.at(-1);
 }
 
-function hasCommitted({ committed }: Narration, command: SubmittedCommand): boolean {
+function hasCommitted({ committed }: KnownNarration, command: SubmittedCommand): boolean {
   return [...committed.values()].some((each) => isSameRequest(each, command));
 }
 
 /** Counts the nodes that store the entry. A snapshot counts only if the entry is the committed one. */
-function countHolders({ members, committed }: Narration, entry: CommandLogEntry): number {
-  return [...members.values()].filter(
+function countHolders({ nodeTable, committed }: KnownNarration, entry: CommandLogEntry): number {
+  return [...nodeTable.values()].filter(
     ({ observation }) =>
       observation !== null && (hasLogEntry(observation, entry) ?? committed.get(entry.index) === entry),
   ).length;
 }
 
 /** Returns whether an event is an outcome that still holds. */
-function isOutcome(narration: Narration, event: TimelineEvent): boolean {
+function isOutcome(narration: KnownNarration, event: TimelineEvent): boolean {
   if (event.kind === 'elected') return event.untilMs === null;
   if (event.kind !== 'overwritten') return event.kind === 'committed';
-  const observation = narration.members.get(event.node)?.observation ?? null;
+  const observation = narration.nodeTable.get(event.node)?.observation ?? null;
   const isGone = observation !== null && hasLogEntry(observation, event.entry) === false;
   return isGone && !hasCommitted(narration, event.entry);
 }
@@ -223,8 +201,8 @@ function describePending<Step extends string>(
   if (leader !== undefined) {
     if (leader === findAwaitedLeader(context, { ...command, seenMs }))
       return { stage: 'working', text: submission, why: describeLeader(context, leader).why };
-    const ledEpoch = findLatestLedEpoch(narration);
-    return (narration.members.get(leader)?.epoch ?? 0) < ledEpoch
+    const ledEpoch = findLatestLedEpoch(narration.nodeTable);
+    return findEpoch(narration, leader) < ledEpoch
       ? {
           stage: 'blocked',
           text: text.stuck(value),
@@ -266,10 +244,10 @@ function explainDetour(
   { state: { narration }, name }: NarratedRun,
   { author, epoch, seenMs }: CommandLogEntry,
 ): string {
-  const [leader = ''] = findLeaders(narration);
+  const leader = findLeader(narration.nodeTable) ?? '';
   const cutMs = narration.events.findLast(({ kind }) => kind === 'cut')?.seenMs ?? seenMs;
   const isCut = narration.cut.some(([from, to]) => from === author && to === leader);
-  const wasCut = isCut && cutMs < seenMs - concurrentMs && narration.members.get(leader)?.epoch === epoch;
+  const wasCut = isCut && cutMs < seenMs - concurrentMs && findEpoch(narration, leader) === epoch;
   return wasCut ? logText.value.forwardedWhy(name(author), name(leader)) : '';
 }
 
@@ -282,7 +260,7 @@ function findAwaitedLeader<Step extends string>(
   const [latest, previous] = narration.events.filter((event) => event.kind === 'elected').reverse();
   if (previous === undefined || latest?.untilMs !== null) return undefined;
   const isAwaited = latest.seenMs >= Math.max(episode.sinceMs, findSubmissionMs(narration, command));
-  return isAwaited && latest.node === findLeaders(narration)[0] ? latest.node : undefined;
+  return isAwaited && latest.node === findLeader(narration.nodeTable) ? latest.node : undefined;
 }
 
 /** Explains the change of leader for which a command had to wait. Returns null if there was none. */
@@ -297,8 +275,8 @@ function explainDelay<Step extends string>(context: LogContext<Step>, entry: Com
 /** Describes the wait for the replacement of a leader that cannot collect a quorum. Returns null if it can. */
 function describeFailingLeader<Step extends string>(context: LogContext<Step>): Progress | null {
   const { run, episode } = context;
-  const [leader = ''] = findLeaders(run.state.narration);
-  if (hasQuorum(run, episode, leader) || isAwaitingReports(run)) return null;
+  const leader = findLeader(run.state.narration.nodeTable) ?? '';
+  if (hasQuorum(run, episode, leader)) return null;
   return describeWaitForLeader(context, logText.value.unsupported(run.text.wording.leader));
 }
 
@@ -315,7 +293,7 @@ function describeCountdown<Step extends string>({
 }: LogContext<Step>): string | null {
   const { nodes, clock, narration } = run.state;
   // Every heartbeat would restart the countdown. PBFT has none: its timer waits for a request.
-  const [leader] = rules.findCommandsInVoting ? [] : findLeaders(narration);
+  const [leader] = rules.findCommandsInVoting ? [] : listClaimants(narration.nodeTable);
   const receivesHeartbeats = (node: NodeId): boolean =>
     leader !== undefined &&
     !episode.withholding.includes(leader) &&
@@ -335,7 +313,7 @@ function describeLeader<Step extends string>(
 ): Progress {
   const [text, { narration }, { wording }] = [logText.value, run.state, run.text];
   const { voters, needed } = run.quorum;
-  const { epoch = 0, observation } = narration.members.get(leader) ?? {};
+  const { epoch = 0, commitIndex = 0 } = findCurrentState(narration.nodeTable, leader) ?? {};
   const elections = narration.events.filter((event) => event.kind === 'elected');
   const previous = elections.findLast((each) => each.epoch < epoch);
   const say = (stage: Progress['stage'], kind: keyof typeof text.leader, why: string): Progress => ({
@@ -359,14 +337,9 @@ function describeLeader<Step extends string>(
   const returned = listReachable(narration, leader, episode.returned).filter(
     (node) => node !== leader && !episode.withholding.includes(node),
   );
-  // A node's last report from before its outage says nothing about the present.
-  const returnMs = localToClusterTime(run.state.clock, episode.sinceMs - concurrentMs);
-  const isUnreported = (node: NodeId): boolean =>
-    narration.members.get(node)?.role === '' || (run.state.tracedUntilMs.get(node) ?? 0) < returnMs;
-  if (returned.some(isUnreported) || isAwaitingReports(run)) return say('idle', 'is', '');
   const behind = returned.filter((node) => {
-    const reported = narration.members.get(node)?.observation;
-    return reported?.leader !== leader || reported.commitIndex < (observation?.commitIndex ?? 0);
+    const reported = narration.nodeTable.get(node)?.observation;
+    return reported?.leader !== leader || reported.commitIndex < commitIndex;
   });
   if (behind.length > 0) return say('idle', 'is', text.catchingUp(behind.map(run.name)));
   if (previous !== undefined && returned.includes(previous.node))
@@ -381,9 +354,11 @@ function describeLeader<Step extends string>(
 }
 
 /** Replaces the reason if a node that led an earlier epoch has not learned of the `leader`. */
-function explainStaleLeader(run: NarratedRun, progress: Progress, leader: NodeId, stale = leader): Progress {
+function explainStaleLeader(run: NarratedRun, progress: Progress, leader: NodeId): Progress {
+  const { narration } = run.state;
+  const stale = listClaimants(narration.nodeTable).find((node) => node !== leader) ?? leader;
   const { staleLeader, epochLabel } = run.text.wording;
-  const [older = 0, newer = 0] = [stale, leader].map((node) => run.state.narration.members.get(node)?.epoch);
+  const [older = 0, newer = 0] = [stale, leader].map((node) => findEpoch(narration, node));
   if (older >= newer) return progress;
   return {
     ...progress,

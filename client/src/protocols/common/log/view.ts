@@ -2,7 +2,7 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import { getStoreContents } from '../../../cluster/state/narration/current-state.js';
 import type { TraceRules } from '../../../cluster/state/trace-rules.js';
 import { combineText, type SharedText } from '../../protocol-text.js';
-import type { NarratedRun, ProtocolView, StoredTable } from '../../protocol-view.js';
+import type { DisplayedRun, ProtocolView, StoredTable } from '../../protocol-view.js';
 import { labelsText } from '../text.js';
 import { describeLog, type LogText } from './describe.js';
 import type { HeadlineRules } from './headline-rules.js';
@@ -11,7 +11,7 @@ import { logFamilyText } from './text.js';
 /** The options that a log-based protocol passes to `createLogView`. */
 type LogViewOptions<Step extends string> = Pick<ProtocolView, 'figure' | 'hasElectionTimeout'> & {
   readonly text: ReadonlySignal<LogText<Step>>;
-  readonly trace: TraceRules & { readonly leaderRole: string };
+  readonly trace: TraceRules;
   readonly headline: HeadlineRules<Step>;
   /** Additional text shared with a related protocol, such as the text common to Paxos and Multi-Paxos. */
   readonly sharedText?: ReadonlySignal<SharedText>;
@@ -24,6 +24,7 @@ export function createLogView<Step extends string>(options: LogViewOptions<Step>
     text: computed(() => combineText(text.value, logFamilyText.value, sharedText?.value ?? {})),
     trace: {
       ...trace,
+      hasLeader: true,
       mergeRules: {
         retried: { kind: 'retries', keys: ['index'] },
         deduplicated: { kind: 'retries', keys: ['index'] },
@@ -37,7 +38,7 @@ export function createLogView<Step extends string>(options: LogViewOptions<Step>
   };
 }
 
-function listStored({ state: { narration }, text, nameOf }: NarratedRun): readonly StoredTable[] {
+function listStored({ state: { narration }, text, nameOf }: DisplayedRun): readonly StoredTable[] {
   const paths = [...getStoreContents(narration)].sort(([a], [b]) => a.localeCompare(b));
   const commands = [...narration.committed.values()].sort((a, b) => a.index - b.index);
   return [

@@ -24,16 +24,17 @@ const tickMs = { every: 1_000, suspended: 3_000 } as const;
 
 export type NodeMonitorDependencies = RoomServices & {
   readonly trace: TraceExchange;
-  readonly wallMs: () => number;
+  readonly page: { wallMs(): number; onVisibility(listener: () => void): void };
 };
 
 /** Feeds a room's summaries, traces and presence, and this page's waking, into the table of the run in view. */
 export class NodeMonitor {
   readonly #changed = new Listeners<[]>();
-  /** Subscribes to the changes of the table that no trace event or change of the room accompanies. */
+  /** Subscribes to changes of the table. One that a trace event or presence causes is announced within a second. */
   readonly onChange = this.#changed.add;
   readonly #context: NodeMonitorDependencies;
   #table: NodeTable = emptyNodeTable;
+  #announced = this.#table;
   #run: RunEntry | null = null;
   #distrusted: readonly NodeId[] = [];
   #isPresenceStale = true;
@@ -49,7 +50,7 @@ export class NodeMonitor {
   #cancelTick: (() => void) | undefined;
 
   constructor(context: NodeMonitorDependencies) {
-    const { trace, mesh, changed, scheduler } = context;
+    const { trace, mesh, changed, scheduler, page } = context;
     this.#context = context;
     this.#wokeAtMs = this.#awakeAtMs = scheduler.now();
     trace.summaries.on((events) => {
@@ -57,7 +58,7 @@ export class NodeMonitor {
         this.#apply({ type: 'summary', event });
         this.#updateContact(event.node);
       }
-      this.#changed.emit();
+      this.#announce();
     });
     trace.buffer.on((events) => {
       for (const event of this.#selectEvents(events)) this.#addTraced(event);
@@ -65,6 +66,12 @@ export class NodeMonitor {
     mesh.on({ onChange: (peer) => this.#unconfirmed.delete(peer) });
     changed.add(() => {
       this.#isPresenceStale = true;
+    });
+    // A phone may turn off its radio during a lock that is too short to count as a suspension.
+    page.onVisibility(() => {
+      [this.#wokeAtMs, this.#isPresenceStale] = [scheduler.now(), true];
+      this.#catchUp();
+      this.#announce();
     });
     this.#scheduleTick();
   }
@@ -96,12 +103,17 @@ export class NodeMonitor {
   }
 
   #apply(input: NodeInput): void {
-    this.#table = reduceNodes(this.#table, input, this.#context.wallMs());
+    this.#table = reduceNodes(this.#table, input, this.#context.page.wallMs());
+  }
+
+  #announce(): void {
+    if (this.#table === this.#announced) return;
+    this.#announced = this.#table;
+    this.#changed.emit();
   }
 
   #scheduleTick(): void {
     this.#cancelTick = this.#context.scheduler.after(tickMs.every, () => {
-      const before = this.#table;
       this.#catchUp();
       for (const node of this.#listVoters()) {
         this.#updateContact(node);
@@ -109,12 +121,12 @@ export class NodeMonitor {
         // The nodes of a secret run withhold their reports.
         if (
           kind === 'unknown' &&
-          this.#context.wallMs() - sinceMs >= maxWaitMs.report &&
+          this.#context.page.wallMs() - sinceMs >= maxWaitMs.report &&
           !isRunSecret(this.#run)
         )
           this.#apply({ type: 'overdue', node });
       }
-      if (this.#table !== before) this.#changed.emit();
+      this.#announce();
       this.#scheduleTick();
     });
   }

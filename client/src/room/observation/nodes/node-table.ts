@@ -19,8 +19,9 @@ export type Contact = 'responding' | 'unconfirmed' | 'silent' | 'vanished' | 'cr
 /** The inputs that the reducer has kept about a node. */
 type Facts = {
   readonly contact: Contact;
-  /** The node's earliest and latest known incarnations in this run, or 0 if it has reported nothing. */
+  /** The earliest incarnation in which the node has run a server in this run, or 0 if none is known. */
   readonly firstIncarnation: number;
+  /** The node's latest incarnation, or 0 if it has reported nothing. */
   readonly incarnation: number;
   /** How the latest incarnation has ended, according to its trace. */
   readonly ending: { readonly kind: 'crashed' | 'left' | 'stopped'; readonly seq: number } | null;
@@ -146,14 +147,17 @@ function updateFacts(facts: Facts, input: NodeInput): Facts {
 
 function addSummary(before: Facts, summary: StateEvent): Facts {
   if (isLater(before.summary, summary)) return before;
-  const facts = withReport(withIncarnation(before, summary.incarnation), summary);
+  const isRepeat =
+    !isLater(summary, before.summary) && JSON.stringify(summary) === JSON.stringify(before.summary);
+  if (isRepeat && before.isHeard) return before;
+  const facts = withReport(withIncarnation(before, summary), summary);
   // A summary that was in flight during a crash says nothing about the time after it.
   const isAlive = !['crashed', 'left'].includes(facts.contact) || facts.incarnation > before.incarnation;
   return { ...facts, summary, isHeard: facts.isHeard || isAlive };
 }
 
 function addEvent(before: Facts, event: TraceEvent, isRecent: boolean): Facts {
-  let facts = withIncarnation(before, event.incarnation);
+  let facts = withIncarnation(before, event);
   if (event.incarnation < facts.incarnation) return facts;
   const isAlive = facts.contact === 'responding' || facts.incarnation > before.incarnation;
   if (isRecent && isAlive && !facts.isHeard && !isLater(facts.summary, event))
@@ -180,8 +184,9 @@ function readState(last: Report | null, event: TraceEvent): Pick<Report, 'observ
   return { observation: { ...last.observation, role, epoch, leader }, timers: last.timers };
 }
 
-function withIncarnation(facts: Facts, incarnation: number): Facts {
-  const firstIncarnation = Math.min(incarnation, facts.firstIncarnation || incarnation);
+function withIncarnation(facts: Facts, { incarnation, instance }: TraceEvent): Facts {
+  const isFirst = instance === serverInstanceName && incarnation < (facts.firstIncarnation || Infinity);
+  const firstIncarnation = isFirst ? incarnation : facts.firstIncarnation;
   if (incarnation > facts.incarnation) return { ...facts, firstIncarnation, incarnation, ending: null };
   return firstIncarnation === facts.firstIncarnation ? facts : { ...facts, firstIncarnation };
 }
@@ -260,4 +265,9 @@ export function isServerState(event: TraceEvent): event is StateEvent {
 export function findCurrentState(table: NodeTable, node: NodeId): Observation | undefined {
   const known = table.get(node);
   return known?.kind === 'up' ? known.observation : undefined;
+}
+
+/** Returns whether a node is known to be down, rather than only not to be up. */
+export function isDown(known: NodeKnowledge | undefined): boolean {
+  return known !== undefined && known.kind !== 'up' && known.kind !== 'unknown';
 }
