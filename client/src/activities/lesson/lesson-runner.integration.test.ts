@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createRoomStage } from '../../../testing/dev/room-stage.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
+import { ClassStage } from '../../classroom/lesson/class-stage.js';
 import { electionRestriction } from '../../course/raft/election-restriction/lesson.js';
 import { startRun } from '../stage/start.js';
 import type { Lesson, StudentTask } from './lesson.js';
@@ -11,7 +12,7 @@ import { LessonRunner } from './lesson-runner.js';
  */
 async function startLessonWithTasks(...actions: readonly StudentTask['action'][]) {
   const sim = createSimulatedRoom(4, 1, { isFast: true });
-  const stage = createRoomStage(sim);
+  const stage = createRoomStage(sim, 0, sim.host, ClassStage);
   const student = sim.tab(1);
   const stepNames = ['0', '1', '2'];
   const lesson: Lesson = {

@@ -1,4 +1,5 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { labTimeoutMs, startRoomLab } from '../../../testing/labs/room-lab.js';
 import { followRoom } from '../../../testing/lessons/teach-lesson.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
@@ -95,4 +96,29 @@ it('does not restart a student’s node again after its tab has died and been re
   const incarnation = tab.room.nodeHandle?.incarnation;
   await sim.waitFor(stage.restart(leader));
   expect(tab.room.nodeHandle?.incarnation).toBe(incarnation);
+});
+
+it('sets up the lab’s Figure 8 in one run if the rival’s phone is locked just before its crash', async () => {
+  const sim = createSimulatedRoom(4, 1, { isFast: true });
+  await sim.waitFor(sim.host.quorate.groups.split(3));
+  const [group = expect.fail('there is no group')] = await startRoomLab(sim, 'crash-raft');
+  await sim.waitFor(group.driverOf().open(6));
+  await sim.waitFor(group.driverOf().start());
+  const rival = group.progress.players[2] ?? '';
+  const { crash } = Stage.prototype;
+  let lockedRun: string | null = null;
+  const spy = vi.spyOn(Stage.prototype, 'crash').mockImplementation(function (
+    this: Stage,
+    ...nodes: readonly string[]
+  ) {
+    if (nodes.includes(rival) && lockedRun === null) {
+      lockedRun = this.status.run;
+      void group.lockFor(9_000, rival);
+    }
+    return crash.call(this, ...nodes);
+  });
+  onTestFinished(() => spy.mockRestore());
+  const { run } = await sim.waitFor(group.untilGoal('replicate'), labTimeoutMs);
+  expect(run).toBe(lockedRun);
+  expect(group.driverOf().context.stage.hasRestarted(rival)).toBe(true);
 });

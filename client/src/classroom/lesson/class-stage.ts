@@ -28,6 +28,8 @@ export class ClassStage extends Stage {
   readonly #crashed = new Set<NodeId>();
   /** The incarnation that the script or a task has ended, for each node that the script has yet to restart. */
   readonly #endedIncarnations = new Map<NodeId, number | undefined>();
+  /** The nodes whose tabs were silent when they had to crash. */
+  readonly #unconfirmed = new Set<NodeId>();
   /** False while the stage's observations are of an earlier run. */
   #hasStarted = false;
   /** The speed that the script set last. */
@@ -137,6 +139,7 @@ export class ClassStage extends Stage {
     this.#everCrashed.clear();
     this.#crashed.clear();
     this.#endedIncarnations.clear();
+    this.#unconfirmed.clear();
     this.#crashedUnexpectedly.clear();
     this.#audit = null;
     await super.start(options);
@@ -159,8 +162,7 @@ export class ClassStage extends Stage {
     for (const node of nodes) {
       await this.untilResponding(node);
       // A phone that was only locked still runs the incarnation that should have ended.
-      if (ended.has(node) && this.isUp(node) && !this.#hasNewIncarnation(node, ended))
-        await super.crash(node);
+      if (this.#unconfirmed.delete(node) && !this.#hasNewIncarnation(node, ended)) await super.crash(node);
       await super.restart(node);
     }
   }
@@ -168,7 +170,8 @@ export class ClassStage extends Stage {
   async #keepCrashed(nodes: readonly NodeId[], options?: CrashOptions): Promise<void> {
     this.stopSupervising(nodes);
     for (const node of nodes) this.#crashed.add(node);
-    for (const node of nodes) await this.tryCrash(node, options);
+    for (const node of nodes)
+      this.#unconfirmed[(await this.tryCrash(node, options)) ? 'delete' : 'add'](node);
     // The script may have restarted a node in the meantime.
     for (const node of nodes) if (this.#expected.get(node) === 'either') this.#expected.set(node, 'down');
   }
