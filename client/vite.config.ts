@@ -13,10 +13,10 @@ const peerParts = path.join(import.meta.dirname, 'src/net/browser/simple-peer-pa
 const noDebug = path.join(import.meta.dirname, 'src/net/browser/no-debug.ts');
 /** Vite's preload helper must be among these, or the worker would import it from the page's chunk. */
 const commonModules =
-  /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/\w+\/src\/(?:core|encoding|util|wire)\/|\/manifest\.ts$|client\/src\/(?:api\/(?:error|limits)|net\/framing\/send-queue|node\/keys\/keys|node\/disk\/(?:database|opfs-folder))\.ts$|\/(?:commands\/(?:command|bounds)|store\/command-text|node\/(?:limits|options)|breakpoint|trace\/(?:kinds|events|limits)|evidence\/signed|statement|message-steps|faults\/(?:faults|strategies|byzantine|manual-play)|reply)\.ts$/;
+  /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/\w+\/src\/(?:core|encoding|util|wire)\/(?!util\/random|messages|preview)|\/manifest\.ts$|client\/src\/(?:api\/(?:error|limits)|net\/framing\/send-queue|node\/keys\/keys|node\/disk\/(?:database|opfs-folder))\.ts$|\/(?:commands\/bounds|store\/command-text|node\/(?:limits|options)|breakpoint|trace\/(?:kinds|events)|evidence\/signed|statement|link-requests|message-steps|faults\/(?:faults|strategies|byzantine|manual-play)|reply)\.ts$/;
 /** Modules of the first download that only the page needs, and that would otherwise each get a small chunk. */
 const pageModules =
-  /node_modules\/@?preact\/|client\/src\/(?:api\/(?:labs|seating)|room\/state\/document\/(?:document|breakpoints|lesson)|room\/(?:state\/done-callback|members\/tabs\/signed-broadcast)|ui\/text\/language|net\/(?:types|mesh\/listeners|signaling\/signals))\.ts$/;
+  /node_modules\/@?preact\/|client\/src\/(?:api\/(?:availability|labs|seating)|room\/state\/document\/(?:document|breakpoints|lesson)|room\/(?:state\/done-callback|observation\/nodes\/run-status|members\/tabs\/signed-broadcast)|ui\/text\/language|net\/(?:types|mesh\/listeners|signaling\/signals))\.ts$/;
 
 /** Modules that connect to the signaling server. They must not import the other chunks. */
 const headStartModules =
@@ -182,9 +182,9 @@ const singleWasmCopy: Plugin = {
   },
 };
 
-/** Matches simple-peer's methods for sending media, and MessagePack's for decoding streams. */
+/** Matches simple-peer's methods for media and for writing to a stream, and MessagePack's for decoding streams. */
 const unusedMethods =
-  /^( +)(?:async )?\*?(?:(?:add|remove|replace)(?:Track|Stream)|decode(?:Multi|Array)?(?:Async|Stream)) ?\(.*\{$[\s\S]*?^\1\}$/gm;
+  /^( +)(?:async )?\*?(?:(?:add|remove|replace)(?:Track|Stream|Transceiver)|_write|_onFinish|decode(?:Multi|Array)?(?:Async|Stream)) ?\(.*\{$[\s\S]*?^\1\}$/gm;
 
 /**
  * Removes library code that never runs from the first download: those methods, debug messages, WebTransport, and

@@ -8,7 +8,7 @@ import { RehearsedWording } from '../activities/lesson/step-text.js';
 import { useSnapshot } from '../activities/lesson/use-snapshot.js';
 import { SceneView } from '../activities/lesson/views/SceneView.js';
 import { useStepText } from '../activities/lesson/views/StepView.js';
-import { withoutControl } from '../cluster/cluster.js';
+import { withoutControl } from '../cluster/without-control.js';
 import { findLesson } from '../course/curriculum.js';
 import { fontFamily } from '../ui/font.js';
 import { mountPage } from '../ui/mount-page.js';

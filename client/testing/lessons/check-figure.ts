@@ -1,6 +1,7 @@
-import { type Cluster, withoutControl } from '../../src/cluster/cluster.js';
+import type { Cluster } from '../../src/cluster/cluster.js';
 import { applyEventsToViewState } from '../../src/cluster/state/view-state/reduce.js';
 import { emptyViewState } from '../../src/cluster/state/view-state/state.js';
+import { withoutControl } from '../../src/cluster/without-control.js';
 import { arrangePanels, type Figure, minCanvases, type Panel } from '../../src/figure/figure.js';
 import {
   type Box,

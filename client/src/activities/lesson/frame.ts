@@ -1,9 +1,10 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { NodeId } from '@quorate/protocols/core';
 import { hasCrashed } from '../../api/availability.js';
-import { type Cluster, withoutControl } from '../../cluster/cluster.js';
+import type { Cluster } from '../../cluster/cluster.js';
 import { applyEventsToViewState } from '../../cluster/state/view-state/reduce.js';
 import { emptyViewState, type ViewState } from '../../cluster/state/view-state/state.js';
+import { withoutControl } from '../../cluster/without-control.js';
 import { TracedRun, type TracedScene } from '../../figure/traced-run.js';
 import { getProtocolView } from '../../protocols/registry.js';
 

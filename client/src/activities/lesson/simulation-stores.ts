@@ -1,5 +1,6 @@
 import { computed } from '@preact/signals';
-import { type Cluster, withoutControl } from '../../cluster/cluster.js';
+import type { Cluster } from '../../cluster/cluster.js';
+import { withoutControl } from '../../cluster/without-control.js';
 import { createStores, type Stores } from '../../workbench/stores/index.js';
 import { rankTabs } from '../stage/start.js';
 import type { Lesson } from './lesson.js';

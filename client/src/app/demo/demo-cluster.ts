@@ -1,9 +1,10 @@
 import { computed } from '@preact/signals';
 import type { NodeId } from '@quorate/protocols/core';
-import { type Cluster, withoutControl } from '../../cluster/cluster.js';
+import type { Cluster } from '../../cluster/cluster.js';
 import { runInRealTime } from '../../cluster/real-time.js';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { SimulatedRun } from '../../cluster/simulated/simulated-run.js';
+import { withoutControl } from '../../cluster/without-control.js';
 import type { Scheduler } from '../../net/index.js';
 import { exampleValues } from '../../ui/text/example-values.js';
 

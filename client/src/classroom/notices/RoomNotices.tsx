@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { isTabIsolated, usesRelay } from '../../api/availability.js';
+import { isTabIsolated, usesRelay } from '../../api/link-paths.js';
 import type { AuthFailure, QuotaReport } from '../../api/types.js';
 import { canControl } from '../../cluster/cluster.js';
 import { getProtocolName } from '../../protocols/registry.js';

@@ -1,17 +1,12 @@
 import { parsePublicOptions } from '@quorate/protocols/core';
 import { describeValidationIssues } from '@quorate/runtime/wire';
 import * as v from 'valibot';
+import { addToStudyGroup, completeSeating, moveToGroup } from '../../api/assign-seats.js';
 import { QuorateError } from '../../api/error.js';
 import type { SeatClaim } from '../../api/groups.js';
 import { findHandOverObstacle, handOverErrorMessages } from '../../api/hand-over.js';
 import { canFormQuorum, findVoterSetWithoutMajority } from '../../api/majorities.js';
-import {
-  addToStudyGroup,
-  completeSeating,
-  findGroupOf,
-  formsStudyGroup,
-  moveToGroup,
-} from '../../api/seating.js';
+import { findGroupOf, formsStudyGroup } from '../../api/seating.js';
 import type {
   ClusterStatus,
   GroupActivity,

@@ -1,12 +1,11 @@
 import { hasPendingRequest, maxToleratedCrashes, type Observation } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
-import type { GroupReport, GroupRunReport } from '../../api/types.js';
+import type { AnswerTally, GroupAnswer, GroupReport, GroupRunReport } from '../../api/types.js';
 import { findCurrentState, type NodeTable, type StateEvent } from '../observation/nodes/node-table.js';
 import { getObservedStatus, getRunMembership } from '../observation/nodes/run-status.js';
 import type { Room } from '../room.js';
 import { isRunSecret } from '../state/document/breakpoints.js';
 import type { RunEntry } from '../state/document/document.js';
-import { tallyAnswers } from '../state/document/group-work.js';
 
 type Condition = keyof GroupReport['durationsMs'];
 
@@ -122,4 +121,16 @@ function listDecided(table: NodeTable): readonly string[] {
     commitIndex + Number(detail['delivered'] ?? 0);
   const reported = [...table.values()].flatMap(({ summary }) => (summary?.decided?.length ? summary : []));
   return reported.sort((one, other) => count(other) - count(one))[0]?.decided ?? [];
+}
+
+/** Returns the answers in the form that the teacher receives. */
+function tallyAnswers(answers: readonly GroupAnswer[]): readonly AnswerTally[] {
+  return [...new Set(answers.map(({ question }) => question))].map((question) => {
+    const given = answers.filter((answer) => answer.question === question);
+    return {
+      question,
+      respondents: given.map(({ node }) => node).sort(),
+      choices: given.map(({ choice }) => choice).sort(),
+    };
+  });
 }

@@ -1,14 +1,9 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { Throttle } from '@quorate/runtime/util';
 import { isHostOrCoHost, listIssuers } from '@quorate/runtime/wire';
+import { addToStudyGroup, dealToGroups } from '../../api/assign-seats.js';
 import { QuorateError } from '../../api/error.js';
-import {
-  addToStudyGroup,
-  dealToGroups,
-  findGroupOf,
-  formsStudyGroup,
-  isSeatingFixed,
-} from '../../api/seating.js';
+import { findGroupOf, formsStudyGroup, isSeatingFixed } from '../../api/seating.js';
 import type { Room } from '../room.js';
 import { checkDocumentChangePermission } from '../state/changes/change-rules.js';
 import type { DocumentChange } from '../state/changes/changes.js';

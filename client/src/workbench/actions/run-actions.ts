@@ -1,7 +1,8 @@
 import type { ClientApi } from '../../api/types.js';
 import { getProtocolKind, getRunId } from '../../cluster/cluster.js';
 import { findVotersWithClosedTabs } from '../../cluster/state/membership/tabs.js';
-import { computeReplayRange, type ReplayRange } from '../../cluster/state/timeline/timeline-position.js';
+import { computeReplayRange } from '../../cluster/state/timeline/replay-range.js';
+import type { ReplayRange } from '../../cluster/state/timeline/timeline-position.js';
 import { narrationText } from '../headline/text.js';
 import { safetyText } from '../safety/text.js';
 import type { Stores } from '../stores/index.js';

@@ -21,7 +21,8 @@ import type {
 import type { PaxosOptions } from '@quorate/protocols/paxos/options.js';
 import { assignRoles } from '@quorate/protocols/paxos/roles.js';
 import type { PaxosState } from '@quorate/protocols/paxos/state.js';
-import { computeValueId, decodeDecision } from '@quorate/protocols/paxos/value.js';
+import { decodeDecision } from '@quorate/protocols/paxos/value.js';
+import { computeValueId } from '@quorate/protocols/paxos/value-id.js';
 import { type InvariantName, paxosInvariants } from './invariants.js';
 
 /** A message that must wait for a disk write, and is never sent if the node crashes first. */

@@ -1,13 +1,8 @@
 import type { Index } from '../core/index.js';
 import { decodeTrustedValue, encodeValue, tryDecodeValue } from '../encoding/index.js';
+import { storeLimits } from './bounds.js';
 import { chatPath, mentionsChatPath } from './chat.js';
-import {
-  type Command,
-  type CommandResult,
-  encodeResult,
-  storeLimits,
-  tryDecodeOperation,
-} from './command.js';
+import { type Command, type CommandResult, encodeResult, tryDecodeOperation } from './command.js';
 import { decodeLogCommand } from './envelope.js';
 
 /*

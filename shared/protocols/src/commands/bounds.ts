@@ -1,10 +1,29 @@
 import { maxNodeIdLength } from '../core/index.js';
-import { storeLimits } from './command.js';
 
 /*
- * Limits on sessions, and the resulting maximum snapshot size. Separate from the store because disks and
- * links need only these.
+ * Limits on the store and its sessions, and the resulting maximum snapshot size. Separate from the store because
+ * disks and links need only these.
  */
+
+export const storeLimits = {
+  /** Maximum encoded size of a value. Enough for a page of text. */
+  maxValueBytes: 16 * 1024,
+  /** Maximum size of a path: 16 segments of 64 characters, at up to four bytes each. */
+  maxPathBytes: 16 * (1 + 64 * 4),
+  /** Maximum number of paths with a value. More than a classroom needs, and manageable on a phone. */
+  maxEntries: 100_000,
+  /**
+   * Maximum total size of all key-value entries, as measured in a snapshot. It keeps snapshots small enough
+   * to store and to send.
+   */
+  maxBytes: 24 * 1024 * 1024,
+  /**
+   * Maximum number of paths in one `list` result. It is limited because a single message may request hundreds
+   * of lists.
+   */
+  maxListPaths: 1_024,
+  maxListBytes: 64 * 1024,
+} as const;
 
 /** Maximum number of sessions. Beyond it, the session least recently used in the log is evicted. */
 export const maxSessions = 1_024;

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { createWholeNumberSchema, isWellFormed, utf8Length } from '../core/index.js';
 import { computeEncodedLength, decodeValue, encodeValue, WireError } from '../encoding/index.js';
+import { storeLimits } from './bounds.js';
 
 /** A JSON value, as stored at a path. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
@@ -65,26 +66,6 @@ export type CommandResult =
 export class CommandError extends Error {
   override readonly name = 'CommandError';
 }
-
-export const storeLimits = {
-  /** Maximum encoded size of a value. Enough for a page of text. */
-  maxValueBytes: 16 * 1024,
-  /** Maximum size of a path: 16 segments of 64 characters, at up to four bytes each. */
-  maxPathBytes: 16 * (1 + 64 * 4),
-  /** Maximum number of paths with a value. More than a classroom needs, and manageable on a phone. */
-  maxEntries: 100_000,
-  /**
-   * Maximum total size of all key-value entries, as measured in a snapshot. It keeps snapshots small enough
-   * to store and to send.
-   */
-  maxBytes: 24 * 1024 * 1024,
-  /**
-   * Maximum number of paths in one `list` result. It is limited because a single message may request hundreds
-   * of lists.
-   */
-  maxListPaths: 1_024,
-  maxListBytes: 64 * 1024,
-} as const;
 
 const parts = /^(\/[^/]+){1,16}$/;
 const pathRule = `looks like /class/a: up to 16 parts, ${storeLimits.maxPathBytes} bytes in all, no control characters`;

@@ -11,7 +11,8 @@ import type { Accepted, ChosenValueMessage, PaxosValue, Proposal } from './messa
 import { endBallot, startBallot } from './proposer.js';
 import { replyToPendingRequests } from './requests.js';
 import { type PaxosStepContext, persistValue, sendMessage } from './step.js';
-import { computeValueId, summarizeValue } from './value.js';
+import { summarizeValue } from './value.js';
+import { computeValueId } from './value-id.js';
 
 export const chosenValueStorageKey = 'chosen';
 export const chosenValuePollTimerName = 'ask';

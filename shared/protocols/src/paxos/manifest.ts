@@ -2,7 +2,7 @@ import { type LazyClaim, majority, maxVoters, type ProtocolManifest } from '../c
 import type { PaxosMessage } from './messages.js';
 import { limits, type PaxosOptions, parseOptions } from './options.js';
 import { assignRoles } from './roles.js';
-import { computeValueId } from './value.js';
+import { computeValueId } from './value-id.js';
 
 /** The manifest of single-decree Paxos: the metadata that the UI needs without loading the implementation. */
 export const paxosManifest = {

@@ -8,11 +8,6 @@ import {
 } from '../encoding/index.js';
 import type { PaxosValue } from './messages.js';
 
-/** Returns a string that identifies a value by its submitter and the digest of its payload. */
-export function computeValueId({ by, payload }: PaxosValue): string {
-  return `${by}/${computeShortDigest(payload)}`;
-}
-
 /**
  * A short description of a Paxos value for trace events: its submitter, a preview of its payload and its
  * digest.

@@ -18,7 +18,7 @@ import {
 } from './messages.js';
 import { limits, type PbftOptions, parseOptions } from './options.js';
 import { createReplicaGroup, getPrimaryForView } from './replica-group.js';
-import { checkpointBodySchema, newViewBodySchema, proposalBodySchema } from './schemas.js';
+import { checkpointBodySchema, newViewBodySchema, proposalBodySchema } from './statement-schemas.js';
 
 /** PBFT's manifest: the metadata that the UI needs without loading the protocol's implementation. */
 export const pbftManifest = {

@@ -1,4 +1,4 @@
-import { byzantineQuorumSize, type Epoch, type Index, type NodeId, type Signed } from '../core/index.js';
+import type { Epoch, Index, NodeId, Signed } from '../core/index.js';
 
 /** The position of a batch in the total order, starting at 1. Zero means "before the first batch". */
 export type SequenceNumber = number;
@@ -220,47 +220,3 @@ export const maxWatermarkWindow = 512;
 export const maxTrackedClients = 1_024;
 /** Maximum bytes of results in one reply. A single larger result is sent alone. */
 export const maxReplyBytes = 128 * 1024;
-
-/** Returns the parts of a message to sign and verify, including nested ones, outermost first. */
-export function getSignedStatements(message: PbftMessage): readonly Signed<unknown>[] {
-  switch (message.type) {
-    case 'request':
-      return [message.request];
-    case 'prePrepare':
-      return [message.prePrepare, ...message.batch];
-    case 'prepare':
-      return [message.prepare];
-    case 'checkpoint':
-      return message.checkpoints;
-    case 'viewChange':
-      return viewChangeParts(message.viewChange);
-    case 'newView':
-      return [message.newView, ...message.newView.body.prePrepares];
-    case 'state':
-      return message.checkpoint.proof;
-    case 'batch':
-    case 'commit':
-    case 'commitReport':
-    case 'reply':
-    case 'status':
-    case 'fetch':
-      return [];
-  }
-}
-
-function viewChangeParts(viewChange: SignedViewChange): readonly Signed<unknown>[] {
-  const { stable, prepared } = viewChange.body;
-  const certified = prepared.flatMap(({ prePrepare, prepares }) => [prePrepare, ...prepares]);
-  return [viewChange, ...stable.proof, ...certified];
-}
-
-/**
- * Returns the maximum number of signatures that one valid message can contain. The worst case is either a
- * VIEW-CHANGE full of certificates or a full batch of signed requests.
- */
-export function computeMaxSignaturesPerMessage(
-  voters: number,
-  { window }: { readonly window: number },
-): number {
-  return 1 + Math.max(byzantineQuorumSize(voters) * (window + 1), maxBatchRequests);
-}

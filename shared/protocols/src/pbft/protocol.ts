@@ -2,10 +2,11 @@ import type { PermittedSenderTable, Protocol } from '../core/index.js';
 import { type ClientState, pbftClient } from './client.js';
 import { describePbftMessage, extractProposalsFromDiskWrites } from './describe.js';
 import { pbftManifest } from './manifest.js';
-import { computeMaxSignaturesPerMessage, getSignedStatements, type PbftMessage } from './messages.js';
+import type { PbftMessage } from './messages.js';
 import type { PbftOptions } from './options.js';
 import { pbftReplica } from './replica.js';
 import { parseMessage } from './schemas.js';
+import { computeMaxSignaturesPerMessage, getSignedStatements } from './signed-statements.js';
 import type { PbftState } from './state.js';
 
 const senders: PermittedSenderTable<PbftMessage> = {

@@ -5,8 +5,6 @@ import {
   createWholeNumberSchema,
   type InstanceName,
   InvalidMessageError,
-  maxCounter,
-  ReceivedNodeIdSchema,
   serverInstanceName,
 } from '../core/index.js';
 import {
@@ -20,46 +18,31 @@ import {
   type PbftMessage,
   type RequestBody,
 } from './messages.js';
+import {
+  bytes,
+  checkpointBodySchema,
+  digest,
+  newViewBodySchema,
+  nodeId,
+  nonNegativeInteger,
+  positive,
+  prePrepareSchema,
+  proposal,
+  proposalBodySchema,
+  signed,
+} from './statement-schemas.js';
 
 /** Maximum size of an operation: the largest allowed command plus room for its headers. */
 const maxOperationBytes = 257 * 1024;
-/** Maximum size of a signature. A replica's has 96 bytes with its key, and a client's also includes its ticket. */
-const maxSignatureBytes = { replica: 128, client: 768 } as const;
-
-const nonNegativeInteger = createWholeNumberSchema(maxCounter);
 /**
  * Schema of a client's request number. It allows any non-negative safe integer, because the upper bits hold
  * the client's restart count.
  */
 const requestNumber = createWholeNumberSchema();
-const nodeId = ReceivedNodeIdSchema;
-const positive = v.pipe(nonNegativeInteger, v.minValue(1));
-const bytes = v.instance(Uint8Array);
-const digest = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/, 'a digest has 64 hexadecimal digits'));
 const operation = v.pipe(
   bytes,
   v.check((value) => value.length <= maxOperationBytes, 'an operation is too large'),
 );
-
-function signed<Statement extends string, Body extends v.GenericSchema>(
-  statement: Statement,
-  instance: InstanceName,
-  body: Body,
-) {
-  const maxBytes = maxSignatureBytes[instance === clientInstanceName ? 'client' : 'replica'];
-  return v.strictObject({
-    signer: nodeId,
-    instance: v.literal(instance),
-    statement: v.literal(statement),
-    body,
-    signature: v.nullable(
-      v.pipe(
-        bytes,
-        v.check((value) => value.length <= maxBytes, 'a signature is too long'),
-      ),
-    ),
-  });
-}
 
 function bytesIn({ operations }: RequestBody): number {
   return operations.reduce((sum, { length }) => sum + length, 0);
@@ -84,10 +67,6 @@ export const batchSchema = v.pipe(
     'a batch is too large',
   ),
 );
-const proposal = { view: nonNegativeInteger, sequence: positive, digest };
-export const proposalBodySchema = v.strictObject(proposal);
-export const checkpointBodySchema = v.strictObject({ sequence: positive, digest });
-export const prePrepareSchema = signed('pre-prepare', serverInstanceName, proposalBodySchema);
 const prepareSchema = signed('prepare', serverInstanceName, proposalBodySchema);
 const checkpointSchema = signed('checkpoint', serverInstanceName, checkpointBodySchema);
 const proof = v.pipe(v.array(checkpointSchema), v.maxLength(maxReplicas));
@@ -110,11 +89,6 @@ export const viewChangeSchema = signed(
     prepared: v.pipe(v.array(certificateSchema), v.maxLength(maxWatermarkWindow)),
   }),
 );
-export const newViewBodySchema = v.strictObject({
-  view: positive,
-  viewChanges: v.pipe(v.array(v.tuple([nodeId, digest])), v.maxLength(maxReplicas)),
-  prePrepares: v.pipe(v.array(prePrepareSchema), v.maxLength(maxWatermarkWindow)),
-});
 export const newViewSchema = signed('new-view', serverInstanceName, newViewBodySchema);
 export const stateMetaSchema = v.strictObject({
   sequence: nonNegativeInteger,

@@ -1,13 +1,12 @@
 import * as v from 'valibot';
-import { FaultError } from './faults.js';
 import { manualPlaySchema } from './manual-play.js';
 import { byzantineBehaviourNames, byzantineStrategies } from './strategies.js';
 
 /** Maximum number of colluding nodes. It exceeds the number of voters in any run. */
 const maxColluders = 64;
 const node = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
-const strategy = v.picklist(byzantineStrategies);
-const plan = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(0xffff_ffff));
+export const strategy = v.picklist(byzantineStrategies);
+export const plan = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(0xffff_ffff));
 
 /** Schema for validating a `ByzantineSpec` from an untrusted source. */
 export const byzantineSpecSchema = v.strictObject({
@@ -35,13 +34,3 @@ export const byzantineFaultSchema = v.strictObject({
 export type ByzantineFault = v.InferOutput<typeof byzantineFaultSchema>;
 /** A fault of the form `{kind: 'byzantine', node, strategy, plan?}`. */
 export type ByzantineFaultInput = v.InferInput<typeof byzantineFaultSchema>;
-
-/** Validates a Byzantine fault and fills in defaults. Throws a `FaultError` if it is invalid. */
-export function parseByzantineFault(given: unknown): ByzantineFault {
-  const result = v.safeParse(byzantineFaultSchema, given);
-  if (result.success) return result.output;
-  const issue = result.issues[0];
-  throw new FaultError(
-    `${v.getDotPath(issue) ?? 'The fault'} is invalid. Give {kind: 'byzantine', node, strategy, plan?}, strategy one of: ${byzantineStrategies.join(', ')}.`,
-  );
-}

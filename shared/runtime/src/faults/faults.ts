@@ -1,4 +1,3 @@
-import type { NodeId } from '@quorate/protocols/core';
 import * as v from 'valibot';
 
 /** Wildcard that matches every node in a fault's `from` or `to`. */
@@ -9,10 +8,10 @@ export const anyNodeWildcard = '*';
  */
 export const maxFaults = 128;
 
-const node = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
-const rate = v.pipe(v.number(), v.minValue(0), v.maxValue(1));
+export const node = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
+export const rate = v.pipe(v.number(), v.minValue(0), v.maxValue(1));
 /** Maximum delay: one minute of cluster time. A longer delay would look like a cut link. */
-const maxDelayMs = 60_000;
+export const maxDelayMs = 60_000;
 
 const linkFaults = [
   v.strictObject({ kind: v.literal('cut'), from: node, to: node }),
@@ -60,28 +59,3 @@ export type LinkFault = Exclude<Fault, ClockFault>;
 export type FaultInput = v.InferInput<typeof faultSchema>;
 /** A fault together with the id that is used to remove it. */
 export type FaultWithId<Of = Fault> = { readonly id: string; readonly fault: Of };
-
-/** Thrown for an invalid fault. The message names the invalid field and describes the expected form. */
-export class FaultError extends Error {
-  override readonly name = 'FaultError';
-}
-
-/** Validates a link or clock fault and fills in defaults. Throws a `FaultError` if it is invalid. */
-export function parseFault(given: unknown): Fault {
-  const result = v.safeParse(faultSchema, given);
-  if (result.success) return result.output;
-  const issue = result.issues[0];
-  const path = v.getDotPath(issue) ?? 'fault';
-  throw new FaultError(
-    `${path}: ${issue.message}. Give {kind: 'cut'|'drop'|'delay'|'duplicate', from, to, rate?: 0..1, ms?: 0..${maxDelayMs}}, or {kind: 'clock', node, clockOffsetMs?: -${maxDelayMs}..${maxDelayMs}, rate?: 0.001..10}.`,
-  );
-}
-
-/** Returns whether the fault applies to messages from `from` to `to`. */
-export function affectsLink(fault: Fault, from: NodeId, to: NodeId): fault is LinkFault {
-  if (fault.kind === 'clock') return false;
-  return (
-    (fault.from === anyNodeWildcard || fault.from === from) &&
-    (fault.to === anyNodeWildcard || fault.to === to)
-  );
-}

@@ -13,5 +13,6 @@ export {
   manualPhases,
   type RunnableProtocol,
 } from './message-mutator.js';
+export * from './parse-fault.js';
 export * from './strategies.js';
 export * from './table.js';

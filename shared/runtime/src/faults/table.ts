@@ -1,5 +1,6 @@
 import type { NodeId } from '@quorate/protocols/core';
-import { affectsLink, type FaultWithId, type LinkFault } from './faults.js';
+import type { Fault } from './faults.js';
+import { anyNodeWildcard, type FaultWithId, type LinkFault } from './faults.js';
 
 /**
  * Holds the faults of one run, looks them up by link, and counts the messages that each has affected at this
@@ -45,4 +46,13 @@ export class FaultTable {
   counts(): { readonly [fault: string]: number } {
     return Object.fromEntries(this.affectedCounts);
   }
+}
+
+/** Returns whether the fault applies to messages from `from` to `to`. */
+export function affectsLink(fault: Fault, from: NodeId, to: NodeId): fault is LinkFault {
+  if (fault.kind === 'clock') return false;
+  return (
+    (fault.from === anyNodeWildcard || fault.from === from) &&
+    (fault.to === anyNodeWildcard || fault.to === to)
+  );
 }

@@ -1,4 +1,4 @@
-import { type Command, extractChatMessageFromCommand, type Json } from '@quorate/protocols/commands';
+import type { Command, Json } from '@quorate/protocols/commands';
 
 /** Formats a command as a user would type it. */
 export function formatCommandText(command: Command): string {
@@ -32,10 +32,4 @@ export function parseValueText(text: string): Json {
     if (error instanceof SyntaxError) return text;
     throw error;
   }
-}
-
-/** Formats a command as a user would type it, and a chat message as just its value. */
-export function formatCommandForDisplay(command: Command): string {
-  const chat = extractChatMessageFromCommand(command);
-  return chat === null ? formatCommandText(command) : formatValueText(chat.value);
 }

@@ -14,7 +14,7 @@ import {
 } from '@quorate/protocols/commands';
 import type { Index, NodeId } from '@quorate/protocols/core';
 import { encodeValue, WireError } from '@quorate/protocols/encoding';
-import { formatCommandForDisplay, formatCommandText } from './command-text.js';
+import { formatCommandText, formatValueText } from './command-text.js';
 
 /* Reads log entries for the trace. It is separate from the modules on commands, which a page needs in order to join. */
 
@@ -100,4 +100,10 @@ function parseResult(answer: Uint8Array): CommandResult | null {
     if (error instanceof CommandError || error instanceof WireError) return null;
     throw error;
   }
+}
+
+/** Formats a command as a user would type it, and a chat message as just its value. */
+export function formatCommandForDisplay(command: Command): string {
+  const chat = extractChatMessageFromCommand(command);
+  return chat === null ? formatCommandText(command) : formatValueText(chat.value);
 }

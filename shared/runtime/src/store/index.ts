@@ -1,12 +1,8 @@
-export {
-  formatCommandForDisplay,
-  formatCommandText,
-  formatValueText,
-  parseValueText,
-} from './command-text.js';
+export { formatCommandText, formatValueText, parseValueText } from './command-text.js';
 export {
   describeEntry,
   extractChatMessageFromEntry,
+  formatCommandForDisplay,
   formatLogEntryText,
   formatOperationText,
 } from './entry-contents.js';

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { usesRelay } from '../../../api/availability.js';
+import { usesRelay } from '../../../api/link-paths.js';
 import { Button } from '../../../ui/Button.js';
 import { CopyField, copyText } from '../../../ui/CopyField.js';
 import { useTransientText } from '../../../ui/hooks/timers.js';

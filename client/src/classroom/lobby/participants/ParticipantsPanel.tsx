@@ -1,4 +1,4 @@
-import { isTabReachable } from '../../../api/availability.js';
+import { isTabReachable } from '../../../api/link-paths.js';
 import type { TabInfo } from '../../../api/types.js';
 import { isRunActive } from '../../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../../cluster/state/membership/tabs.js';

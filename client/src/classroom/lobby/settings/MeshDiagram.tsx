@@ -1,4 +1,5 @@
-import { getLinkPathBetween, isTabReachable, isWorkingLinkState } from '../../../api/availability.js';
+import { isWorkingLinkState } from '../../../api/availability.js';
+import { getLinkPathBetween, isTabReachable } from '../../../api/link-paths.js';
 import type { TabInfo } from '../../../api/types.js';
 import { getEligibleVoterTabs } from '../../../cluster/state/membership/tabs.js';
 import { rootFontPx } from '../../../ui/font.js';

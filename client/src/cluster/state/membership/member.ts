@@ -1,7 +1,8 @@
 import { isLeader, type NodeId } from '@quorate/protocols/core';
 import { affectsLink } from '@quorate/runtime/faults';
-import { getLinkPathBetween, isTabResponding } from '../../../api/availability.js';
+import { isTabResponding } from '../../../api/availability.js';
 import type { CrashedNode } from '../../../api/lessons.js';
+import { getLinkPathBetween } from '../../../api/link-paths.js';
 import type { ActiveFault, ByzantineBehaviourName, LinkPath, NodeInfo } from '../../../api/types.js';
 import { findLeader } from '../../../room/observation/nodes/leader.js';
 import type { NodeTable } from '../../../room/observation/nodes/node-table.js';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { computeLeadershipSpans } from './leadership-spans.js';
+import { computeReplayRange } from './replay-range.js';
 import type { TimelineEvent } from './timeline-events.js';
 import {
-  computeReplayRange,
   convertTimelinePositionToTime,
   convertTimeToTimelinePosition,
   simultaneousEventToleranceMs,

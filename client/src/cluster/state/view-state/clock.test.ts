@@ -1,11 +1,6 @@
 import { expect, test } from 'vitest';
-import {
-  clusterToLocalTime,
-  createDisplayClock,
-  localToClusterTime,
-  recordSpeedChange,
-  startClock,
-} from './clock.js';
+import { clusterToLocalTime, createDisplayClock, localToClusterTime } from './clock.js';
+import { recordSpeedChange, startClock } from './reduce.js';
 
 test('converts a time early in the run to cluster time correctly after hundreds of later pauses', () => {
   let clock = recordSpeedChange(startClock(createDisplayClock(), 0), 0, 1 / 20, false);

@@ -25,7 +25,7 @@ export type DisplayClock = {
  * Maximum number of speed changes to remember, enough for an hour with a pause or resume every second. Times
  * before the oldest one cannot be converted.
  */
-const maxSegments = 4_096;
+export const maxSegments = 4_096;
 
 export function createDisplayClock(): DisplayClock {
   return { segments: [], offsets: new Map(), speed: 1, paused: false, isGuessed: true };
@@ -50,33 +50,4 @@ export function clusterToLocalTime({ segments }: DisplayClock, clusterMs: number
 /** Converts an event's `wallMs`, which is on the clock of `node`, to this tab's clock. */
 export function eventToLocalTime(clock: DisplayClock, node: NodeId, wallMs: number): number {
   return wallMs + (clock.offsets.get(node) ?? 0);
-}
-
-/**
- * Starts cluster time at `localMs` unless it has already started. It runs at real time until a node reports
- * the speed.
- */
-export function startClock(clock: DisplayClock, localMs: number): DisplayClock {
-  return clock.segments.length > 0 ? clock : { ...clock, segments: [{ localMs, clusterMs: 0, rate: 1 }] };
-}
-
-/** Records a change of speed at `localMs`. A change that is older than the latest one is ignored. */
-export function recordSpeedChange(
-  clock: DisplayClock,
-  localMs: number,
-  speed: number,
-  paused: boolean,
-): DisplayClock {
-  const last = clock.segments.at(-1);
-  if (!clock.isGuessed && clock.speed === speed && clock.paused === paused) return clock;
-  if (!clock.isGuessed && last !== undefined && localMs < last.localMs) return clock;
-  const segment = { localMs, clusterMs: localToClusterTime(clock, localMs), rate: paused ? 0 : speed };
-  const before = clock.isGuessed ? [] : clock.segments;
-  return {
-    ...clock,
-    speed,
-    paused,
-    isGuessed: false,
-    segments: [...before, segment].slice(-maxSegments),
-  };
 }

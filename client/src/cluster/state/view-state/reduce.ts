@@ -10,13 +10,7 @@ import type { TraceEvent } from '@quorate/runtime/trace';
 import { isDown, isLater } from '../../../room/observation/nodes/node-table.js';
 import { applyNodeInput, applyTraceEvent } from '../narration/narration.js';
 import type { TraceRules } from '../trace-rules.js';
-import {
-  type DisplayClock,
-  eventToLocalTime,
-  localToClusterTime,
-  recordSpeedChange,
-  startClock,
-} from './clock.js';
+import { type DisplayClock, eventToLocalTime, localToClusterTime, maxSegments } from './clock.js';
 import { estimateClockOffsets } from './clock-offsets.js';
 import { addDeliveredMessage, recordBroadcastCopy } from './deliveries.js';
 import { addNodeDigests, removeNodeDigests } from './digests.js';
@@ -348,4 +342,33 @@ class ViewStateDraft {
 export function newNodeView(id: NodeId, incarnation: number): NodeView {
   const unknown = { observation: null, digest: null, timers: {}, leases: noLeases };
   return { id, incarnation, nodeState: 'running', sinceMs: 0, ...unknown };
+}
+
+/**
+ * Starts cluster time at `localMs` unless it has already started. It runs at real time until a node reports
+ * the speed.
+ */
+export function startClock(clock: DisplayClock, localMs: number): DisplayClock {
+  return clock.segments.length > 0 ? clock : { ...clock, segments: [{ localMs, clusterMs: 0, rate: 1 }] };
+}
+
+/** Records a change of speed at `localMs`. A change that is older than the latest one is ignored. */
+export function recordSpeedChange(
+  clock: DisplayClock,
+  localMs: number,
+  speed: number,
+  paused: boolean,
+): DisplayClock {
+  const last = clock.segments.at(-1);
+  if (!clock.isGuessed && clock.speed === speed && clock.paused === paused) return clock;
+  if (!clock.isGuessed && last !== undefined && localMs < last.localMs) return clock;
+  const segment = { localMs, clusterMs: localToClusterTime(clock, localMs), rate: paused ? 0 : speed };
+  const before = clock.isGuessed ? [] : clock.segments;
+  return {
+    ...clock,
+    speed,
+    paused,
+    isGuessed: false,
+    segments: [...before, segment].slice(-maxSegments),
+  };
 }

@@ -3,13 +3,13 @@ import { type AdmissionRules, isHostOrCoHost, signalingLimits } from '@quorate/r
 import { QuorateError } from '../../../api/error.js';
 import { findGroupOf } from '../../../api/seating.js';
 import { getActiveRun, pruneRuns, type RoomDocument, setSpeed } from '../document/document.js';
-import { revokeSeats } from '../document/group-generation.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
 import { isListExtensible, type RoomDocumentVersion } from '../document/signed.js';
 import { findSpare, listSpares } from '../document/spares.js';
 import { checkDocumentChangePermission } from './change-rules.js';
 import type { ChangeContext, ChangeOf, DocumentChange, Reducers } from './changes.js';
 import { createPermissionDeniedError } from './permissions.js';
+import { revokeSeats } from './seat-changes.js';
 
 const { maxMembers, maxCoHosts, maxFormerCoHosts } = signalingLimits;
 

@@ -1,16 +1,13 @@
 import { type NodeId, nextCounterValue, parsePublicOptions, type RunId } from '@quorate/protocols/core';
 import { computeEncodedLength } from '@quorate/protocols/encoding';
+import { maxBreakpoints } from '@quorate/runtime';
 import { isHostOrCoHost } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { mapError, QuorateError } from '../../../api/error.js';
 import { checkFaultCount, listFaultNodes, requireProtocol, validateVoters } from '../../../api/validation.js';
+import { findPendingBreakpoint, recordBreakpointHit, resumeRun } from '../document/breakpoints.js';
 import {
-  addBreakpoints,
-  findPendingBreakpoint,
-  recordBreakpointHit,
-  resumeRun,
-} from '../document/breakpoints.js';
-import {
+  type BreakpointEntry,
   countChangesBySigner,
   findActiveRun,
   isActivityTooLarge,
@@ -315,4 +312,17 @@ function countChange(version: RoomDocumentVersion, signer: NodeId): RoomDocument
     .filter(({ by }) => by !== signer)
     .sort((a, b) => isCurrent(a) - isCurrent(b));
   return [...others, { by: signer, count }].slice(-maxDocumentSigners);
+}
+
+/* The life cycle of a run's breakpoints: they are added, may be hit once, and are removed. */
+
+/** Returns the run with more breakpoints. Throws a `QuorateError` if that exceeds the limit. */
+function addBreakpoints(run: RunEntry, added: readonly BreakpointEntry[]): RunEntry {
+  const breakpoints = [
+    ...run.breakpoints.filter(({ id }) => !added.some((each) => each.id === id)),
+    ...added,
+  ];
+  if (breakpoints.length > maxBreakpoints)
+    throw new QuorateError('bad-breakpoint', `A run has at most ${maxBreakpoints} breakpoints. Remove some.`);
+  return { ...run, breakpoints };
 }

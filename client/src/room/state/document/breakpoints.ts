@@ -3,24 +3,10 @@ import {
   type BreakpointWithId,
   isPauseTriggerEvent,
   isSecrecyHold,
-  maxBreakpoints,
   type PauseTrigger,
 } from '@quorate/runtime';
 import { QuorateError } from '../../../api/error.js';
 import { type BreakpointEntry, nodeRunsServer, type RunEntry } from './document.js';
-
-/* The life cycle of a run's breakpoints: they are added, may be hit once, and are removed. */
-
-/** Returns the run with more breakpoints. Throws a `QuorateError` if that exceeds the limit. */
-export function addBreakpoints(run: RunEntry, added: readonly BreakpointEntry[]): RunEntry {
-  const breakpoints = [
-    ...run.breakpoints.filter(({ id }) => !added.some((each) => each.id === id)),
-    ...added,
-  ];
-  if (breakpoints.length > maxBreakpoints)
-    throw new QuorateError('bad-breakpoint', `A run has at most ${maxBreakpoints} breakpoints. Remove some.`);
-  return { ...run, breakpoints };
-}
 
 /** Returns the run after `node` has hit one of its breakpoints. */
 export function recordBreakpointHit(run: RunEntry, hit: BreakpointEntry, node: NodeId): RunEntry {

@@ -1,7 +1,6 @@
-import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
+import type { NodeId } from '@quorate/protocols/core';
 import { initialProgress } from '../../../api/labs.js';
-import { findGroupOf, moveToGroup } from '../../../api/seating.js';
-import type { GroupAssignment, GroupWork } from '../../../api/types.js';
+import type { GroupAssignment } from '../../../api/types.js';
 import type { RoomDocument } from './document.js';
 import { type GroupDocument, type GroupDocumentVersion, lowestRank } from './group-document.js';
 import { listNewResults } from './lab.js';
@@ -15,30 +14,6 @@ const maxInheritedCounter = 1_000_000;
 
 export function getGeneration({ generations }: GroupAssignment, group: number): number {
   return generations?.find(({ number }) => number === group)?.generation ?? 0;
-}
-
-/** Frees the seats of removed tabs, and starts a new generation wherever they have worked. */
-export function revokeSeats(work: GroupWork, removed: readonly NodeId[]): GroupWork {
-  const groups = removed.reduce((rest, node) => moveToGroup(rest, node, null), work.groups);
-  return { ...startGenerations(work, removed), groups };
-}
-
-/** Starts a new generation in every group in which one of these tabs has worked. */
-function startGenerations(work: GroupWork, removed: readonly NodeId[]): GroupWork {
-  const { assignment, groups, formerSeats = [] } = work;
-  if (assignment === null) return work;
-  const { generations = [] } = assignment;
-  const affected = new Set([
-    ...removed.flatMap((node) => findGroupOf(groups, node)?.number ?? []),
-    ...formerSeats.flatMap(({ node, numbers }) => (removed.includes(node) ? numbers : [])),
-  ]);
-  const started = [...affected].map((number) => ({
-    number,
-    generation: nextCounterValue(getGeneration(assignment, number)),
-  }));
-  const kept = generations.filter(({ number }) => !affected.has(number));
-  const checkpoints = assignment.checkpoints?.filter(({ number }) => !affected.has(number)) ?? [];
-  return { ...work, assignment: { ...assignment, checkpoints, generations: [...kept, ...started] } };
 }
 
 /** Returns the fields that a new generation keeps from an earlier document. */

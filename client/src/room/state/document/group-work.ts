@@ -2,7 +2,6 @@ import { CounterSchema } from '@quorate/protocols/core';
 import { NodeIdSchema, signalingLimits } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { maxGroupMembers, maxGroups } from '../../../api/seating.js';
-import type { AnswerTally, GroupAnswer } from '../../../api/types.js';
 import { LabProgressSchema } from './lab.js';
 import { WordingSchema } from './lesson.js';
 
@@ -106,15 +105,3 @@ export const AnswerTalliesSchema = v.pipe(
   v.everyItem(({ respondents, choices }) => choices.length > 0 && choices.length === respondents.length),
   v.check((tallies) => tallies.flatMap(({ choices }) => choices).length <= maxGroupAnswers),
 );
-
-/** Returns the answers in the form that the teacher receives. */
-export function tallyAnswers(answers: readonly GroupAnswer[]): readonly AnswerTally[] {
-  return [...new Set(answers.map(({ question }) => question))].map((question) => {
-    const given = answers.filter((answer) => answer.question === question);
-    return {
-      question,
-      respondents: given.map(({ node }) => node).sort(),
-      choices: given.map(({ choice }) => choice).sort(),
-    };
-  });
-}

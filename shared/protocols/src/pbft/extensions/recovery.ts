@@ -8,14 +8,13 @@ import {
   batchSchema,
   certificateSchema,
   newViewSchema,
-  prePrepareSchema,
-  proposalBodySchema,
   stableCheckpointSchema,
   stateMetaSchema,
   viewChangeSchema,
 } from '../schemas.js';
 import { findBatchInSlot, getOrCreateSlot, getSortedSlots, isBetweenWatermarks } from '../slots.js';
 import type { PbftState, SequenceSlot, StoredBatch } from '../state.js';
+import { prePrepareSchema, proposalBodySchema } from '../statement-schemas.js';
 import {
   createUnsignedStatement,
   getSlotStorageKey,

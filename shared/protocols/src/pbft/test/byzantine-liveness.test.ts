@@ -2,8 +2,9 @@ import { isolating } from '@quorate/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { computeBatchDigest } from '../digests.js';
 import { createStatusMessage } from '../extensions/status.js';
-import { getSignedStatements, type SignedViewChange } from '../messages.js';
+import type { SignedViewChange } from '../messages.js';
 import { maxBatchesPerSlot } from '../normal-case.js';
+import { getSignedStatements } from '../signed-statements.js';
 import {
   type InFlightPbftMessage,
   makeCertificate,

@@ -4,14 +4,9 @@ import { clientInstanceName, InvalidMessageError, serverInstanceName } from '../
 import { encodeValue } from '../../encoding/index.js';
 import { describePbftMessage as describeMessage } from '../describe.js';
 import { computeViewChangeDigest } from '../digests.js';
-import {
-  computeMaxSignaturesPerMessage,
-  getSignedStatements,
-  maxWatermarkWindow,
-  type PbftMessage,
-  type Request,
-} from '../messages.js';
+import { maxWatermarkWindow, type PbftMessage, type Request } from '../messages.js';
 import { parseMessage } from '../schemas.js';
+import { computeMaxSignaturesPerMessage, getSignedStatements } from '../signed-statements.js';
 import { initialCheckpoint } from '../state.js';
 import {
   makeCertificate,

@@ -1,8 +1,9 @@
 import { clientInstanceName, serverInstanceName } from '@quorate/protocols/core';
 import { validateViewChange } from '@quorate/protocols/pbft/certificates.js';
 import { computeBatchDigest } from '@quorate/protocols/pbft/digests.js';
-import { getSignedStatements, type PbftMessage } from '@quorate/protocols/pbft/messages.js';
+import type { PbftMessage } from '@quorate/protocols/pbft/messages.js';
 import { parseMessage } from '@quorate/protocols/pbft/schemas.js';
+import { getSignedStatements } from '@quorate/protocols/pbft/signed-statements.js';
 import { describe, expect, it } from 'vitest';
 import {
   makeCertificate,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { completeSeating } from './seating.js';
+import { completeSeating } from './assign-seats.js';
 
 const listStudents = (count: number): string[] => Array.from({ length: count }, (_, i) => `student ${i}`);
 const deal = (count: number, size: number) =>
