@@ -145,8 +145,6 @@ class HostileMemberFuzzer {
   }
 
   async #holdPoll(): Promise<void> {
-    const permissions = this.#pick(['nothing', 'own-node', 'everything'] as const);
-    await this.#teach(`permits ${permissions}`, (teacher) => teacher.setStudentPermissions(permissions));
     await this.#teach('records participation', (teacher) => teacher.recordParticipation(true));
     await this.#teach('opens a poll', ({ polls }) =>
       polls.open({ topic: 'own', about: ['Lunch?'], choices: ['Pizza', 'Tea'] }),
@@ -162,6 +160,9 @@ class HostileMemberFuzzer {
   /** Starts an activity, lets the other group reach a steady state, and checks that Eve cannot change that state. */
   async #attack(phase: keyof typeof activities, steps: number): Promise<void> {
     const activity = activities[phase];
+    // Outside group work, full permissions do let a student control the whole class.
+    const permissions = this.#pick(['nothing', 'own-node', activity ? 'everything' : 'own-node'] as const);
+    await this.#teach(`permits ${permissions}`, (teacher) => teacher.setStudentPermissions(permissions));
     await this.#teach(`starts the ${phase} phase`, ({ groups }) =>
       activity ? groups.start(activity) : groups.stop(),
     );
