@@ -401,6 +401,32 @@ export const roomMutants: readonly BaseMutant[] = [
     foundBy: ['one-document', 'rights', 'monotonic-version'],
   },
   {
+    name: 'kept-proposals-undo-removals',
+    description: 'A lock or a removal outranks every proposal that a witness may have kept.',
+    edits: [
+      {
+        file: 'room/state/replication/room-replica',
+        find: "changesAdmission(change) ? 'admission' : isRanked",
+        replace: 'isRanked',
+      },
+    ],
+    maxSeeds: 1000,
+    foundBy: ['revocation-holds', 'room-recovers'],
+  },
+  {
+    name: 'dismissal-keeps-unknown-keys',
+    description: 'A dismissal revokes the tickets of the keys that only the co-host has listed.',
+    edits: [
+      {
+        file: 'room/state/changes/admission-changes',
+        find: 'startEpoch({ ...admission, listed: [] }, change.admitted, removed)',
+        replace: 'startEpoch(admission, change.admitted, removed)',
+      },
+    ],
+    maxSeeds: 500,
+    foundBy: ['revocation-holds'],
+  },
+  {
     name: 'replaced-page-keeps-running',
     description: 'A page stops its node worker when another page takes over its node.',
     edits: [
