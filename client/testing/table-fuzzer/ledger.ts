@@ -111,7 +111,8 @@ export class Ledger {
     const campaign = own?.role === 'candidate' ? own.epoch : 0;
     const before = this.#removed.get(key);
     const isAdded = tab.room.run?.returned?.some(({ node }) => node === tab.id) === true;
-    const isRetired = room.openTabs.some(
+    // A locked phone may still show a removal that has been undone.
+    const isRetired = (isAdded ? [tab] : room.openTabs).some(
       ({ room: page }) => page.run?.id === run && page.run?.retired.includes(tab.id),
     );
     if (!isRetired && isAdded && [...voters, ...incoming].includes(tab.id)) this.#removed.delete(key);
