@@ -2,6 +2,7 @@ import { assert } from '@quorate/protocols/core';
 import { findManifest, getFreeClusterOptions } from '@quorate/protocols/manifest';
 import { onTestFinished } from 'vitest';
 import { QuorateError } from '../../src/api/error.js';
+import { listStayingMembers } from '../../src/api/hand-over.js';
 import { maxGroupMembers } from '../../src/api/seating.js';
 import type { GroupActivity } from '../../src/api/types.js';
 import { yieldToEventLoop } from '../../src/browser/event-loop.js';
@@ -337,7 +338,9 @@ class Evening {
       }
       const isWitness = (each: VirtualTab): boolean =>
         each !== tab && each.isOpen && !away.has(each) && tab.room.reachability.peers.has(each.id);
-      if (!room.students.some(isWitness)) return patience.abort();
+      // The last people have nobody to hand over to, and the evening needs them.
+      const isLast = listStayingMembers(tab.quorate.room()).length === 0;
+      if (isLast || !room.students.some(isWitness)) return patience.abort();
       this.#ledger.checkHandOver(tab);
       this.#sayGoodbye(tab);
     });
