@@ -34,3 +34,15 @@ test('a phone that wakes up does not take a delay that it has missed for news', 
   await pass(4_000);
   expect(student.read()).toMatch(/^Your node is back/);
 });
+
+test('a phone that wakes up does not take a Byzantine behaviour that it has missed for news', async () => {
+  const { sim, quorate, student, other, pass } = await openPhones('raft', 1 / 40);
+  student.tab.freeze();
+  await pass(5_000);
+  await sim.waitFor(quorate.byzantine.add(other.id, 'silent'));
+  await sim.waitFor(quorate.reveal(other.id));
+  await pass(5_000);
+  student.tab.thaw();
+  await pass(4_000);
+  expect(student.read()).toMatch(/^Your node is back/);
+});

@@ -4,8 +4,8 @@ import type { ActiveFault } from '../../api/types.js';
 import { classifyPartition, type PartitionShape } from '../../cluster/state/narration/cuts.js';
 import type { CutLinks } from '../../cluster/state/timeline/timeline-events.js';
 import type { ExplainedSentence, NarratedRun, Progress } from '../../protocols/protocol-view.js';
+import { findChangeMs, simultaneousMs } from '../run-changes.js';
 import type { Stores } from '../stores/index.js';
-import type { FaultChange } from '../stores/time-travel.js';
 import { causeText } from './text.js';
 
 /** An action that starts an episode. */
@@ -36,9 +36,6 @@ type Outage = Pick<Cause, 'seenMs'> & {
 /** How long a page may take to notice that another tab has fallen silent or returned, in ms. */
 const detectionMs = 5_000;
 
-/** How far apart a page may see the end of a fault and the start of the one that replaces it, in ms. */
-const replacementMs = 1_500;
-
 /** Returns the crashes, restarts and changes to the network that still describe the displayed cluster. */
 export function listFaultCauses(stores: Stores, run: NarratedRun): readonly Cause[] {
   const network = [...listCuts(stores, run), ...listOtherFaults(stores, run)];
@@ -46,7 +43,7 @@ export function listFaultCauses(stores: Stores, run: NarratedRun): readonly Caus
   const faultMs = Math.max(...network.flatMap(({ isFault, seenMs }) => (isFault ? seenMs : [])));
   return [
     ...listOutages(stores, run),
-    ...network.filter(({ isFault, seenMs }) => isFault || seenMs > faultMs + replacementMs),
+    ...network.filter(({ isFault, seenMs }) => isFault || seenMs > faultMs + simultaneousMs),
   ];
 }
 
@@ -115,7 +112,7 @@ function listCuts(stores: Stores, run: NarratedRun): readonly Cause[] {
   const changedMs =
     stores.connection === null
       ? undefined
-      : findChangeMs(stores, (before, after) => listCutIds(before) !== listCutIds(after));
+      : findFaultChangeMs(stores, (before, after) => listCutIds(before) !== listCutIds(after));
   // The trace has the exact time, but it can be late or incomplete.
   const isTraced = JSON.stringify(classify(latest?.links)) === status;
   const seenMs = (isTraced ? latest?.seenMs : undefined) ?? changedMs;
@@ -148,37 +145,23 @@ function listOtherFaults(stores: Stores, run: NarratedRun): readonly Cause[] {
       ? []
       : {
           text: text.faults[fault.kind](listEnds(fault).map(run.name)),
-          seenMs: findChangeMs(stores, (before) => !has(before, id)) ?? 0,
+          seenMs: findFaultChangeMs(stores, (before) => !has(before, id)) ?? 0,
           isFault: true,
         },
   );
-  const clearedMs = findChangeMs(stores, (before, after) =>
+  const clearedMs = findFaultChangeMs(stores, (before, after) =>
     before.some(({ id, fault }) => fault.kind !== 'cut' && !has(after, id)),
   );
   return clearedMs === undefined ? active : [...active, { text: text.cleared, seenMs: clearedMs }];
 }
 
-/**
- * Returns the time of the latest matching change to the faults, for which the room records no time. Returns undefined
- * if this page has not witnessed that change, or shows the past.
- */
-function findChangeMs(
-  stores: Stores,
+/** Returns when this page last witnessed a matching change to the faults. Returns undefined while it shows the past. */
+function findFaultChangeMs(
+  { cluster, viewStore: { past } }: Stores,
   matches: (before: readonly ActiveFault[], after: readonly ActiveFault[]) => boolean,
 ): number | undefined {
-  const { shown, faultChanges } = stores.viewStore.past;
-  const change = faultChanges.findLast(({ on }, i) => i > 0 && matches(faultChanges[i - 1]?.on ?? [], on));
-  return change && shown.value === null && isWitnessed(stores, change) ? change.localMs : undefined;
-}
-
-/** Returns whether a change was news. A page that has just opened or woken up also receives changes of any age. */
-function isWitnessed({ roster, connection }: Stores, { nodeTable, localMs }: FaultChange): boolean {
-  const others = [...nodeTable].flatMap(([node, known]) =>
-    (roster.tab(node)?.holder ?? node) === roster.self?.id ? [] : known,
-  );
-  const up = others.filter(({ kind }) => kind === 'up');
-  if (connection === null || up.some(({ sinceMs }) => sinceMs < localMs - replacementMs)) return true;
-  return up.length === 0 && others.every(({ kind }) => kind !== 'unknown');
+  if (past.shown.value !== null) return undefined;
+  return findChangeMs(cluster, past.changes, (before, after) => matches(before.faults, after.faults));
 }
 
 function listEnds(fault: Fault): readonly NodeId[] {

@@ -39,7 +39,14 @@ test('a tab that joins late can see that a link was cut before it joined', () =>
     events,
     5_000,
   );
-  past.recordFaults([], 6_000, 'r', new Map());
+  past.recordChange({
+    localMs: 6_000,
+    run: 'r',
+    faults: [],
+    byzantineNodes: [],
+    tabs: [],
+    nodeTable: new Map(),
+  });
   const shown = (clusterMs: number): unknown => {
     past.show(clusterMs);
     return past.shown.peek()?.faults.map(({ fault }) => fault);

@@ -1,6 +1,6 @@
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { getTraceEventPriority, type TraceEvent } from '@quorate/runtime/trace';
-import type { ActiveFault } from '../../api/types.js';
+import type { ActiveFault, ByzantineNodeInfo, NodeInfo } from '../../api/types.js';
 import type { RecordedRun } from '../../cluster/recordings/recorded-run.js';
 import {
   clusterToLocalTime,
@@ -30,11 +30,13 @@ export type FinishedRun = {
   readonly recording: TraceRecording;
 };
 
-/** A time at which this page saw a run's set of faults change, with what it knew about the nodes then. */
-export type FaultChange = {
+/** A time at which this page saw a run's faults or Byzantine nodes change, with what it knew about the nodes then. */
+export type RunChange = {
   readonly localMs: number;
-  readonly on: readonly ActiveFault[];
   readonly run: string | null;
+  readonly faults: readonly ActiveFault[];
+  readonly byzantineNodes: readonly ByzantineNodeInfo[];
+  readonly tabs: readonly NodeInfo[];
   readonly nodeTable: NodeTable;
 };
 
@@ -50,8 +52,8 @@ export class TimeTravel {
   readonly #shown: Signal<HistoricalView | null> = signal(null);
   /** The recording that this page shows, or null on a page with a live cluster. */
   readonly finished: Signal<FinishedRun | null> = signal(null);
-  /** The changes in the latest run, oldest first. The first is the set that this page found. */
-  faultChanges: readonly FaultChange[] = [];
+  /** The changes in the latest run, oldest first. The first is what this page found. */
+  changes: readonly RunChange[] = [];
   readonly #changed: () => void;
   #recording: { readonly run: string; readonly recording: TraceRecording } | null = null;
   #clock: DisplayClock | null = null;
@@ -109,13 +111,15 @@ export class TimeTravel {
     return (this.finished.peek() ?? this.#recording)?.recording.items ?? [];
   }
 
-  /** Records the faults that are active from `localMs` onwards. */
-  recordFaults(on: readonly ActiveFault[], localMs: number, run: string | null, nodeTable: NodeTable): void {
-    this.#faults = [...this.#faults, { localMs, on }].slice(-maxFaultChanges);
-    const earlier = this.faultChanges.filter((change) => change.run === run);
-    const [before, now] = [earlier.at(-1)?.on, on].map((faults) => faults?.map(({ id }) => id).join());
-    if (before !== now)
-      this.faultChanges = [...earlier, { localMs, on, run, nodeTable }].slice(-maxFaultChanges);
+  /** Records the faults and Byzantine nodes that apply from `localMs` onwards. */
+  recordChange(change: RunChange): void {
+    this.#faults = [...this.#faults, { localMs: change.localMs, on: change.faults }].slice(-maxFaultChanges);
+    const earlier = this.changes.filter(({ run }) => run === change.run);
+    // A fault's count of affected messages changes constantly.
+    const [before, now] = [earlier.at(-1), change].map((each) =>
+      JSON.stringify([each?.faults.map(({ id }) => id), each?.byzantineNodes]),
+    );
+    if (before !== now) this.changes = [...earlier, change].slice(-maxFaultChanges);
   }
 
   /** Shows the run as it was at `clusterMs`, or returns to the live view if it is null. */

@@ -73,6 +73,7 @@ function makeStore(loaded = signal<TraceReducers | null>(reducers)) {
     nodes,
     status,
     faults: signal([]),
+    byzantineNodes: signal([]),
     nowMs: wallNowMs,
     readNodes: () => table.peek(),
     onTrace: (listener: typeof emit) => {

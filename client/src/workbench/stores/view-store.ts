@@ -127,8 +127,9 @@ export class ViewStore {
     this.faults = computed(() => this.past.shown.value?.faults ?? cluster.faults.value);
     const shown = computed(() => cluster.status.value.run);
     effect(() => {
-      const [faults, run] = [cluster.faults.value, shown.value];
-      this.past.recordFaults(faults, cluster.nowMs(), run, cluster.readNodes(run));
+      const [faults, byzantineNodes, run] = [cluster.faults.value, cluster.byzantineNodes.value, shown.value];
+      const [tabs, nodeTable] = [cluster.nodes.peek(), cluster.readNodes(run)];
+      this.past.recordChange({ localMs: cluster.nowMs(), run, faults, byzantineNodes, tabs, nodeTable });
     });
     this.safety = computed(() => {
       // Subscribe to everything that changes when a new report can change the verdict.
