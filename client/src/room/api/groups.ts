@@ -3,7 +3,7 @@ import { describeValidationIssues } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { addToStudyGroup, completeSeating, moveToGroup } from '../../api/assign-seats.js';
 import { QuorateError } from '../../api/error.js';
-import type { SeatClaim } from '../../api/groups.js';
+import type { GroupSettings, SeatClaim } from '../../api/groups.js';
 import { findHandOverObstacle, handOverErrorMessages } from '../../api/hand-over.js';
 import { canFormQuorum, findVoterSetWithoutMajority } from '../../api/majorities.js';
 import { findGroupOf, formsStudyGroup } from '../../api/seating.js';
@@ -174,7 +174,7 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
   }
 
   callTeacher(isCalling: boolean): Promise<void> {
-    return this.#change('setGroupSettings', { settings: { isCalling } });
+    return this.#setSettings({ isCalling });
   }
 
   setLab(lab: LabProgress): Promise<void> {
@@ -194,6 +194,19 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
     const room = this.#preconditions.requireRoom();
     const answer = parseArguments(GroupAnswerSchema, { node: room.self, question, choice });
     await promisify((done) => room.facts.answer(answer.question, answer.choice, done));
+  }
+
+  async #setSettings(settings: Partial<GroupSettings>): Promise<void> {
+    try {
+      await this.#change('setGroupSettings', { settings });
+    } catch (error) {
+      // Another member may have just made the same change.
+      const group: object = this.#preconditions.room?.document?.group ?? {};
+      const isInEffect = Object.entries(settings).every(
+        ([name, value]) => Reflect.get(group, name) === value,
+      );
+      if (!(error instanceof QuorateError && error.code === 'conflict' && isInEffect)) throw error;
+    }
   }
 
   async #change(kind: DocumentChangeKind, fields: object): Promise<void> {

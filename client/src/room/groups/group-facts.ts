@@ -1,24 +1,24 @@
 import { QuorateError } from '../../api/error.js';
 import type { GroupAnswer } from '../../api/types.js';
-import { listClosedQuestions } from '../state/document/group-document.js';
-import { addAnswer, addResult, type MemberFacts } from '../state/document/member-record.js';
+import { findAssignedLab, listClosedQuestions } from '../state/document/group-document.js';
+import { addAnswer, addSolvedRounds } from '../state/document/member-record.js';
 import { createFailureLogger, type DoneCallback } from '../state/done-callback.js';
 import type { Saver } from '../state/saver.js';
 import type { RoomServices } from '../transport/control-plane/control-plane.js';
 
 type Dependencies = Pick<RoomServices, 'self' | 'document' | 'quotas'> & { readonly saver: Saver<object> };
 
-/** Writes this member's record: its answers, and the results that it sees in its group's document. */
+/** Writes this member's record: its answers, and the rounds that it sees solved in its group's document. */
 export class GroupFacts {
   readonly #context: Dependencies;
-  /** This member's answers that counted in the previous version. */
+  /** This member's answers that counted until now. It is notified if the closing of a question leaves one out. */
   #counted: readonly GroupAnswer[] = [];
 
   constructor(context: Dependencies) {
     this.#context = context;
   }
 
-  /** Records an answer in place of an earlier one to the same question. Calls `done` once it is on disk. */
+  /** Records an answer in place of an earlier one to the same question. Calls `done` after writing it to disk. */
   answer(question: string, choice: string, done: DoneCallback): void {
     const { self, document, quotas, saver } = this.#context;
     const combined = document.version?.document;
@@ -51,10 +51,16 @@ export class GroupFacts {
       if (!isCounted && listClosedQuestions(combined).includes(question))
         document.room.note('conflict', replica.version.signer, 'answer: The question had been closed.');
     }
-    const results = replica.latestResults;
+    const lab = findAssignedLab(combined);
+    if (lab === null) return;
+    const {
+      document: { authors, results },
+      signer,
+    } = replica.version;
+    const seen = { ...replica.key, lab, authors: [...authors, signer], results };
     document.records.update(
-      (facts) => results.reduce<MemberFacts>(addResult, facts),
-      createFailureLogger('A result could not be recorded'),
+      (facts) => addSolvedRounds(facts, seen),
+      createFailureLogger('A solved round could not be recorded'),
     );
   }
 }

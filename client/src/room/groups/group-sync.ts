@@ -179,16 +179,17 @@ export class GroupSync {
     const isNew = !this.#contacts.has(from);
     if (isNew) this.#contacts.set(from, false);
     const differs = digest !== this.#digest;
-    const held = this.#context.document.records;
+    const store = this.#context.document.records;
     const state = {
       document: replica.version?.signed ?? null,
-      records: held.all.map(({ signed }) => signed),
+      records: store.all.map(({ signed }) => signed),
     };
     if (purpose === 'open' || (purpose === 'digest' && differs))
       this.#send(from, 'version', differs ? state : {});
     if (isNew && purpose !== 'version' && differs) this.#send(from, 'digest');
     if (isNew || purpose === 'open') this.#met.emit(from);
-    held.offer(records, () => {
+    // A former member could otherwise still write to the group, by passing their record through a visitor.
+    store.offer(this.#nodes.includes(from) ? records : [], () => {
       if (purpose === 'version' || !differs) replica.whenSettled(() => this.#haveVersionOf(from, replica));
     });
   }
@@ -260,7 +261,7 @@ export class GroupSync {
   }
 
   get #digest(): number {
-    const records = this.#context.document.records.all.map(({ author, sequence }) => author + sequence);
+    const records = this.#context.document.records.all.map(({ signed }) => signed.signature);
     return hashText([this.#replica?.version?.digest, ...records].join());
   }
 

@@ -50,7 +50,8 @@ const revealed = ({ runs }: RoomDocument, { node }: { readonly node: NodeId }) =
 
 /** A new generation starts without a run or a poll. */
 const runControl = { scope: 'activity', inherits: null, witness: 'always', madeAgainst: activity } as const;
-const runReport = { scope: 'activity', inherits: null, witness: 'never', isDurable: true } as const;
+/** A tab's statement about the activity, which no stale tab can misuse to control it. */
+const activityNote = { scope: 'activity', inherits: null, witness: 'never', isDurable: true } as const;
 const roomControl = { scope: 'room', witness: 'always', madeAgainst: activity } as const;
 const roomSetting = { scope: 'room', who: may.signers, witness: 'always', isDurable: true } as const;
 /** A restriction must hold whatever else has happened, and must not wait for anyone. */
@@ -70,16 +71,16 @@ const changeRules: { readonly [Kind in DocumentChangeKind]: ChangeRule<Kind> } =
   faults: { ...runControl, who: may.operatorsOrLinkOwner },
   reaffirm: { ...runControl, who: may.controllers, madeAgainst: nothing, isAutomatic: true },
 
-  breakpointHit: { ...runReport, who: may.controllersOrSubject, madeAgainst: activity, isAutomatic: true },
-  reveal: { ...runReport, who: may.controllersOrSubject, madeAgainst: revealed },
-  endByzantine: { ...runReport, who: may.controllersOrSubject, madeAgainst: revealed, isAutomatic: true },
-  setVerdict: { ...runReport, who: may.controllers, madeAgainst: activity, isAutomatic: true },
-  countersign: { ...runReport, who: may.controllers, madeAgainst: nothing, isAutomatic: true },
+  breakpointHit: { ...activityNote, who: may.controllersOrSubject, madeAgainst: activity, isAutomatic: true },
+  reveal: { ...activityNote, who: may.controllersOrSubject, madeAgainst: revealed },
+  endByzantine: { ...activityNote, who: may.controllersOrSubject, madeAgainst: revealed, isAutomatic: true },
+  setVerdict: { ...activityNote, who: may.controllers, madeAgainst: activity, isAutomatic: true },
+  countersign: { ...activityNote, who: may.controllers, madeAgainst: nothing, isAutomatic: true },
 
   openPoll: { ...runControl, who: may.controllers },
   advancePoll: { ...runControl, who: may.controllers, madeAgainst: poll },
   withdraw: { ...runControl, who: may.controllers, madeAgainst: poll },
-  recount: { ...runReport, who: may.controllers, madeAgainst: poll, isAutomatic: true },
+  recount: { ...activityNote, who: may.controllers, madeAgainst: poll, isAutomatic: true },
 
   setLab: {
     scope: 'activity',

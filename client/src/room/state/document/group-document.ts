@@ -12,14 +12,13 @@ import type { SignatureVerifier } from '../../../net/index.js';
 import { deriveNodeId } from '../../../node/index.js';
 import { type RoomDocument, RoomDocumentSchema, type RunEntry } from './document.js';
 import { GroupAnswerSchema, GroupNumberSchema } from './group-work.js';
-import { LabProgressSchema, RoundResultsSchema, toOutcomes } from './lab.js';
+import { LabProgressSchema, mergeResults, RoundResultsSchema, toOutcomes } from './lab.js';
 import { GroupLessonSchema, maxScenes } from './lesson.js';
 import {
   type AuthoredRecord,
   listRecordedAnswers,
-  type RecordedResult,
+  listSolvedRounds,
   selectAnswers,
-  selectResults,
 } from './member-record.js';
 import { getPollQuestion, isPollAcceptingAnswers } from './poll.js';
 import { getRunIdPrefix } from './run-id.js';
@@ -40,7 +39,7 @@ const AuthorsSchema = v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(maxAu
 /**
  * A group document has the fields of the room document that describe an activity, and takes their place for the
  * group's members. Any member can sign it, so the group needs neither the host nor a particular member. It has the
- * controls. The answers and the rounds' results are in the members' records.
+ * controls. The answers and the solved rounds are in the members' records.
  */
 const GroupDocumentSchema = v.object({
   ...v.pick(RoomDocumentSchema, ['host', 'version', 'witnessed', 'changes', 'speed', 'runs', 'poll']).entries,
@@ -53,8 +52,8 @@ const GroupDocumentSchema = v.object({
   settings: GroupSettingsSchema,
   lab: v.nullable(v.omit(LabProgressSchema, ['verdicts', 'solved'])),
   lesson: v.nullable(GroupLessonSchema),
-  /** The outcome of the latest attempt that changed one. Each member who sees it adds it to their record. */
-  latestResults: RoundResultsSchema,
+  /** The results that were reached in this document. Each member adds the solved ones to their record. */
+  results: RoundResultsSchema,
   /** For each closed question, the answers that the member who closed it had received. Later ones do not count. */
   closed: v.pipe(
     v.array(
@@ -110,7 +109,7 @@ export function createGroupVersion(
   inherited?: Partial<GroupDocument>,
 ): GroupDocumentVersion {
   const activity = { speed, runs: [], poll: null, lesson: null, lab: null, settings: {} };
-  const history = { ...lowestRank, version: 0, changes: [], authors: [], latestResults: [], closed: [] };
+  const history = { ...lowestRank, version: 0, changes: [], authors: [], results: [], closed: [] };
   return {
     signed: null,
     signer: host,
@@ -137,10 +136,7 @@ export function verifyGroupSignature(
 /** Signs the group's part of a combined document. Calls `done` with null if signing fails. */
 export function signGroupDocument(
   signer: Signer,
-  header: GroupKey &
-    GroupRank &
-    Pick<GroupDocument, 'authors'> &
-    Partial<Pick<GroupDocument, 'latestResults'>>,
+  header: GroupKey & GroupRank & Pick<GroupDocument, 'authors'> & Partial<Pick<GroupDocument, 'results'>>,
   document: RoomDocument,
   done: (signed: SignedBody | null) => void,
 ): void {
@@ -149,7 +145,7 @@ export function signGroupDocument(
   const listAnswers = (closed: string) =>
     group?.answers.flatMap(({ question, ...answer }) => (question === closed ? answer : [])) ?? [];
   const body = encodeValue({
-    latestResults: [],
+    results: [],
     ...header,
     host,
     version,
@@ -216,16 +212,7 @@ export function listClosedQuestions({
   return poll === null || isPollAcceptingAnswers(poll) ? [] : [getPollQuestion(poll)];
 }
 
-/** Returns the document's `latestResults` as a member records them. */
-export function listLatestResults(room: RoomDocument, group: GroupDocument): RecordedResult[] {
-  const { assignment, number, generation } = group;
-  const lab = findAssignedLab(room);
-  return lab === null
-    ? []
-    : group.latestResults.map((each) => ({ ...each, assignment, number, generation, lab }));
-}
-
-function findAssignedLab({ groupWork }: RoomDocument): string | null {
+export function findAssignedLab({ groupWork }: RoomDocument): string | null {
   return groupWork?.assignment?.activity.kind === 'lab' ? groupWork.assignment.activity.id : null;
 }
 
@@ -234,8 +221,8 @@ function resolveLabProgress(
   group: GroupDocument,
   records: readonly AuthoredRecord[],
 ): LabProgress | null {
-  const all = [...records.flatMap(({ results }) => results), ...listLatestResults(room, group)];
-  const results = selectResults(all, { ...group, lab: findAssignedLab(room) ?? '' });
+  const solved = listSolvedRounds(room, records, { ...group, lab: findAssignedLab(room) ?? '' });
+  const results = mergeResults([...solved, ...group.results]);
   if (group.lab === null && results.length === 0) return null;
   return { ...(group.lab ?? initialProgress), ...toOutcomes(results) };
 }

@@ -19,11 +19,11 @@ export function getGeneration({ generations }: GroupAssignment, group: number): 
 /** Returns the fields that a new generation keeps from an earlier document. */
 export type Inheritance = (earlier: GroupDocument, room: RoomDocument) => Partial<GroupDocument>;
 
-/** Keeps the round. The attempt at it starts again. */
-export const inheritLab: Inheritance = ({ lab, latestResults }, room) => {
+/** Keeps the round, whose attempt starts again. The solved rounds are in the members' records. */
+export const inheritLab: Inheritance = ({ lab, results }, room) => {
   if (lab === null || room.groupWork?.assignment?.activity.kind !== 'lab') return {};
   const { round } = lab;
-  const isFinished = lab.phase === 'finished' && latestResults.some((result) => result.round === round);
+  const isFinished = lab.phase === 'finished' && results.some((result) => result.round === round);
   return {
     lab: {
       ...initialProgress,
@@ -31,13 +31,14 @@ export const inheritLab: Inheritance = ({ lab, latestResults }, room) => {
       round,
       phase: isFinished ? 'finished' : 'predict',
     },
+    results: results.filter(({ isSolved }) => !isSolved),
   };
 };
 
-export const inheritLesson: Inheritance = ({ lesson }, room) =>
+export const inheritLesson: Inheritance = ({ lesson, closed }, room) =>
   lesson === null || room.groupWork?.assignment?.activity.kind !== 'lesson'
     ? {}
-    : { lesson: { ...lesson, ...inheritCounters(lesson, room) } };
+    : { lesson: { ...lesson, ...inheritCounters(lesson, room) }, closed };
 
 function inheritCounters(before: { readonly revision: number; readonly move: number }, room: RoomDocument) {
   const isLatestMove = before.move === room.groupWork?.assignment?.move?.serial;
@@ -76,5 +77,5 @@ export function restoreCheckpoint({ groupWork }: RoomDocument, group: number): P
   if (checkpoint === undefined) return {};
   const { round, move } = checkpoint;
   const revision = Math.min(checkpoint.revision, maxInheritedCounter);
-  return { lab: { ...initialProgress, revision, round, move }, latestResults: listNewResults(checkpoint) };
+  return { lab: { ...initialProgress, revision, round, move }, results: listNewResults(checkpoint) };
 }

@@ -40,28 +40,31 @@ export const LabProgressSchema = v.object({
   solved: v.exactOptional(v.pipe(v.array(RoundSchema), v.maxLength(maxRounds), v.readonly())),
 });
 
-/** The outcome of an attempt at a round. `revision` is that of the `LabProgress` which first had it. */
-export const RoundResultSchema = v.object({
-  round: RoundSchema,
-  verdict: NameSchema,
-  isSolved: v.boolean(),
-  revision: CounterSchema,
-});
+/** The outcome of an attempt at a round. */
+const RoundResultSchema = v.object({ round: RoundSchema, verdict: NameSchema, isSolved: v.boolean() });
 export const RoundResultsSchema = v.pipe(v.array(RoundResultSchema), v.maxLength(maxRounds));
 export type RoundResult = v.InferOutput<typeof RoundResultSchema>;
 
 type Outcomes = Pick<LabProgress, 'verdicts' | 'solved'>;
 
-/** Returns the results that `lab` has and `before` lacks. */
+/** Returns the results in `lab` that its author has added to `before`, or has reached again in the current attempt. */
 export function listNewResults(
-  { verdicts, solved = [], revision }: Outcomes & Pick<LabProgress, 'revision'>,
+  lab: Outcomes & Partial<Pick<LabProgress, 'round' | 'verdict'>>,
   before: Outcomes | null = null,
 ): RoundResult[] {
-  return verdicts.flatMap((verdict, i) =>
-    verdict === null || verdict === before?.verdicts[i]
-      ? []
-      : { round: i + 1, verdict, isSolved: solved.includes(i + 1), revision },
-  );
+  return lab.verdicts.flatMap((verdict, i) => {
+    const round = i + 1;
+    const isNew = verdict !== before?.verdicts[i] || (round === lab.round && verdict === lab.verdict);
+    return verdict !== null && isNew
+      ? { round, verdict, isSolved: lab.solved?.includes(round) === true }
+      : [];
+  });
+}
+
+/** Returns the last result of each round. A solved round stays solved. */
+export function mergeResults(results: readonly RoundResult[]): RoundResult[] {
+  const ascending = [...results].sort((a, b) => Number(a.isSolved) - Number(b.isSolved));
+  return [...new Map(ascending.map((result) => [result.round, result])).values()];
 }
 
 export function toOutcomes(results: readonly RoundResult[]): Outcomes {

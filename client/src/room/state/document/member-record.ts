@@ -4,9 +4,8 @@ import * as v from 'valibot';
 import type { GroupAnswer } from '../../../api/groups.js';
 import type { RoomDocument } from './document.js';
 import { GroupAnswerSchema, GroupNumberSchema, maxAnswersPerSeat } from './group-work.js';
-import { type RoundResult, RoundResultSchema } from './lab.js';
-import { NameSchema } from './lesson.js';
-import { getCurrentKey } from './replaced-keys.js';
+import { mergeResults, type RoundResult, RoundResultsSchema } from './lab.js';
+import { getCurrentKey, listDistrusted } from './replaced-keys.js';
 
 /** Maximum number of records that a group reads: those of its members, their former keys and its former members. */
 export const maxGroupRecords = 32;
@@ -21,18 +20,25 @@ export const MemberRecordSchema = v.object({
   host: NodeIdSchema,
   sequence: CounterSchema,
   answers: v.array(v.object({ ...place, ...v.omit(GroupAnswerSchema, ['node']).entries })),
-  /** The outcomes of lab rounds that the member has seen in its group's document. */
-  results: v.array(
-    v.object({ ...place, generation: CounterSchema, lab: NameSchema, ...RoundResultSchema.entries }),
+  /** For each generation of a group's document, the rounds that the member has seen solved in it. */
+  solved: v.array(
+    v.object({
+      ...place,
+      generation: CounterSchema,
+      lab: v.string(),
+      /** The tabs that had worked on that document, any of which could have forged the results. */
+      authors: v.array(NodeIdSchema),
+      results: RoundResultsSchema,
+    }),
   ),
 });
 export type MemberRecord = v.InferOutput<typeof MemberRecordSchema>;
-export type MemberFacts = Pick<MemberRecord, 'answers' | 'results'>;
-export type RecordedResult = MemberFacts['results'][number];
+export type MemberFacts = Pick<MemberRecord, 'answers' | 'solved'>;
+export type SolvedRounds = MemberFacts['solved'][number];
 export type AuthoredRecord = MemberRecord & { readonly author: NodeId };
 
 /** A group in one assignment. */
-type Place = Pick<RecordedResult, 'assignment' | 'number'>;
+type Place = Pick<SolvedRounds, 'assignment' | 'number'>;
 
 /** Returns the keys whose records a group reads, with a seat's former keys before its current one. A removed member has none. */
 export function listRecordAuthors({ groupWork, replaced }: RoomDocument, group: number): readonly NodeId[] {
@@ -68,41 +74,39 @@ export function addAnswer(facts: MemberFacts, answer: MemberFacts['answers'][num
   const others = facts.answers.filter(
     (each) => !isSamePlace(each, answer) || each.question !== answer.question,
   );
-  // The rest belong to an earlier assignment, which returns if a stale tab has replaced it.
+  // Answers in the previous assignment are kept too, because it returns if a stale tab has replaced it.
   return { ...facts, answers: [...others, answer].slice(-2 * maxAnswersPerSeat) };
 }
 
 /**
- * Returns the result that stands for each round of a group's lab. A solved round stays solved, even when the lab is
- * assigned again. Otherwise the latest result of this assignment stands.
+ * Returns the rounds of a group's lab that any record has as solved, oldest first. They also count when the lab is
+ * assigned again, unless a member who could have forged them has been removed.
  */
-export function selectResults(
-  results: readonly RecordedResult[],
+export function listSolvedRounds(
+  room: RoomDocument,
+  records: readonly MemberFacts[],
   { assignment, number, lab }: Place & { readonly lab: string },
 ): RoundResult[] {
-  const isCurrent = (result: RecordedResult): boolean => result.assignment === assignment;
-  const ascending = results
-    .filter(
-      (result) => result.number === number && result.lab === lab && (result.isSolved || isCurrent(result)),
-    )
-    .sort(
-      (a, b) =>
-        Number(a.isSolved) - Number(b.isSolved) ||
-        Number(isCurrent(a)) - Number(isCurrent(b)) ||
-        a.generation - b.generation ||
-        a.revision - b.revision,
-    );
-  return [...new Map(ascending.map((result) => [result.round, result])).values()];
+  const distrusted = listDistrusted(room);
+  const isCurrent = (seen: SolvedRounds): boolean => seen.assignment === assignment;
+  return records
+    .flatMap(({ solved }) => solved)
+    .filter((seen) => seen.number === number && seen.lab === lab)
+    .filter((seen) => isCurrent(seen) || !seen.authors.some((node) => distrusted.includes(node)))
+    .sort((a, b) => Number(isCurrent(a)) - Number(isCurrent(b)) || a.generation - b.generation)
+    .flatMap(({ results }) => results.filter(({ isSolved }) => isSolved));
 }
 
-/** Returns the facts with a result in place of the one for the same round, or unchanged if that one stands. */
-export function addResult(facts: MemberFacts, result: RecordedResult): MemberFacts {
-  const { number, lab, round } = result;
-  const known = facts.results.find(
-    (each) => each.number === number && each.lab === lab && each.round === round,
+/** Returns the facts with the rounds that they lack, or unchanged. Each round thus costs a member one signature per generation. */
+export function addSolvedRounds(facts: MemberFacts, seen: SolvedRounds): MemberFacts {
+  const known = facts.solved.find((each) => isSamePlace(each, seen) && each.generation === seen.generation);
+  const added = mergeResults(seen.results).filter(
+    ({ round, isSolved }) => isSolved && !known?.results.some((each) => each.round === round),
   );
-  if (known !== undefined && selectResults([result, known], result)[0] === known) return facts;
-  return { ...facts, results: [...facts.results.filter((each) => each !== known), result] };
+  if (added.length === 0) return facts;
+  const authors = [...new Set([...(known?.authors ?? []), ...seen.authors])];
+  const entry = { ...seen, authors, results: [...(known?.results ?? []), ...added] };
+  return { ...facts, solved: [...facts.solved.filter((each) => each !== known), entry] };
 }
 
 function isSamePlace(a: Place, b: Place): boolean {

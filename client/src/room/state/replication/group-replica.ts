@@ -13,15 +13,13 @@ import {
   type GroupKey,
   type GroupRank,
   isSameGroup,
-  listLatestResults,
   maxAuthors,
   rankFields,
   signGroupDocument,
   verifyGroupSignature,
 } from '../document/group-document.js';
 import { inheritProgress, restoreCheckpoint } from '../document/group-generation.js';
-import { listNewResults } from '../document/lab.js';
-import type { RecordedResult } from '../document/member-record.js';
+import { listNewResults, mergeResults } from '../document/lab.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
 import {
   decodeOrWarn,
@@ -100,10 +98,6 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
     return document ? { document, changes: this.storedChanges } : this.#stored;
   }
 
-  get latestResults(): readonly RecordedResult[] {
-    return this.version === null ? [] : listLatestResults(this.room.document, this.version.document);
-  }
-
   /** Returns whether `lastSigned` takes the place of a stored document. */
   supersedes(stored: StoredGroupDocument): boolean {
     return stored === this.#stored;
@@ -143,12 +137,12 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   ): void {
     const before = base.document;
     const authors = this.#toAuthors([...before.authors, base.signer, ...this.#requesters]);
-    const results =
+    const reached =
       next.change.kind === 'setLab'
         ? listNewResults(next.change.lab, this.combine(base).document.group?.lab)
         : [];
-    const latestResults = results.length > 0 ? results : before.latestResults;
-    const header = { ...this.key, ...computeRank(before, next), authors, latestResults };
+    const results = mergeResults([...before.results, ...reached]);
+    const header = { ...this.key, ...computeRank(before, next), authors, results };
     signGroupDocument(signer, header, next.document, (signed) => {
       if (signed === null || signed.body.length <= maxGroupDocumentBytes)
         return done(signed && decodeOwn(signed));

@@ -11,11 +11,11 @@ import type { RoomDocumentReplicaOptions } from './room-replica.js';
 
 /** Prevents a signature on a record from being used as any other statement. */
 const tag = new TextEncoder().encode('quorate member record 1\n');
-/** Maximum size of a record. The results of every lab and a member's answers take about half of it. */
+/** Maximum size of a record. Beyond it, the oldest facts are dropped. All labs and their answers take about 5 KiB. */
 const maxRecordBytes = 12 * 1024;
 const maxQueuedUpdates = 64;
 
-type Held = AuthoredRecord & { readonly signed: SignedBody };
+type SignedRecord = AuthoredRecord & { readonly signed: SignedBody };
 type Options = Pick<RoomDocumentReplicaOptions, 'self' | 'host' | 'signer' | 'verify' | 'dateMs'>;
 
 /** This tab's own `MemberRecord`, and the latest one of each author whom its group reads. */
@@ -23,30 +23,30 @@ export class MemberRecords {
   readonly #changed = new Listeners<[signed: SignedBody, isOwn: boolean]>();
   readonly onChange = this.#changed.add;
   readonly #options: Options;
-  readonly #held = new Map<NodeId, Held>();
+  readonly #byAuthor = new Map<NodeId, SignedRecord>();
   readonly #updates = new FairTaskQueue(maxQueuedUpdates);
   #authors: readonly NodeId[] = [];
 
   constructor(options: Options, stored: readonly SignedBody[]) {
     this.#options = options;
     for (const record of stored.flatMap((signed) => this.#decode(signed) ?? []))
-      this.#held.set(record.author, record);
+      this.#byAuthor.set(record.author, record);
   }
 
   /** The records that the group reads, in the order of their authors. */
-  get all(): readonly Held[] {
-    return this.#authors.flatMap((author) => this.#held.get(author) ?? []);
+  get all(): readonly SignedRecord[] {
+    return this.#authors.flatMap((author) => this.#byAuthor.get(author) ?? []);
   }
 
   get stored(): SignedBody[] {
-    return [...this.#held.values()].map(({ signed }) => signed);
+    return [...this.#byAuthor.values()].map(({ signed }) => signed);
   }
 
   /** Selects the authors whose records are read, and discards the records of all other tabs. */
   setAuthors(authors: readonly NodeId[]): void {
     this.#authors = authors;
-    for (const author of this.#held.keys())
-      if (author !== this.#options.self && !authors.includes(author)) this.#held.delete(author);
+    for (const author of this.#byAuthor.keys())
+      if (author !== this.#options.self && !authors.includes(author)) this.#byAuthor.delete(author);
   }
 
   /** Verifies and adopts the records that are newer than this tab's copies, and then calls `done`. */
@@ -56,7 +56,7 @@ export class MemberRecords {
     const isWanted = (): boolean =>
       record !== null &&
       this.#authors.includes(record.author) &&
-      record.sequence > (this.#held.get(record.author)?.sequence ?? 0);
+      isNewer(record, this.#byAuthor.get(record.author));
     if (record === null || !isWanted()) return this.offer(rest, done);
     this.#options.verify(signed.key, concatBytes(tag, signed.body), signed.signature, (isValid) => {
       if (isValid && isWanted()) this.#adopt(record, false);
@@ -77,31 +77,29 @@ export class MemberRecords {
 
   #sign(edit: (facts: MemberFacts) => MemberFacts, done: DoneCallback): void {
     const { self, host, signer, dateMs } = this.#options;
-    const before = this.#held.get(self) ?? { sequence: 0, answers: [], results: [] };
+    const before = this.#byAuthor.get(self) ?? { sequence: 0, answers: [], solved: [] };
     const facts = edit(before);
     if (facts === before || signer === null) return done(null);
-    // The clock only skips numbers. One that was sent, but lost in a crash, is then not used again.
+    // Starting from the clock avoids reusing a number that was sent just before a crash, and never stored.
     const sequence = Math.max(before.sequence + 1, Math.floor(dateMs()));
-    const record = { host, sequence, answers: [...facts.answers], results: [...facts.results] };
+    const record = { host, sequence, answers: [...facts.answers], solved: [...facts.solved] };
     while (computeEncodedLength(record) > maxRecordBytes)
-      (record.answers.length > 1 ? record.answers : record.results).shift();
+      (record.solved.length > 1 ? record.solved : record.answers).shift();
     const body = encodeValue(record);
     signer.sign(concatBytes(tag, body), (signature) => {
-      if (signature === null) return done(createSigningError());
-      this.#adopt(
-        { ...record, author: self, signed: { body, key: signer.publicKey, signature: signature.slice() } },
-        true,
-      );
+      const own = signature && this.#decode({ body, key: signer.publicKey, signature: signature.slice() });
+      if (own === null) return done(createSigningError());
+      this.#adopt(own, true);
       done(null);
     });
   }
 
-  #adopt(record: Held, isOwn: boolean): void {
-    this.#held.set(record.author, record);
+  #adopt(record: SignedRecord, isOwn: boolean): void {
+    this.#byAuthor.set(record.author, record);
     this.#changed.emit(record.signed, isOwn);
   }
 
-  #decode(signed: SignedBody): Held | null {
+  #decode(signed: SignedBody): SignedRecord | null {
     if (signed.body.length > maxRecordBytes) return null;
     const record = decodeOrWarn('A member’s record', () =>
       parsePart(MemberRecordSchema, signed.body, 'body'),
@@ -110,4 +108,12 @@ export class MemberRecords {
       ? { ...record, author: deriveNodeId(signed.key), signed }
       : null;
   }
+}
+
+/** The signature breaks a tie, so that tabs agree even if an author has used a sequence number twice. */
+function isNewer(a: SignedRecord, b: SignedRecord | undefined): boolean {
+  if (b === undefined) return true;
+  return a.sequence === b.sequence
+    ? a.signed.signature.join() > b.signed.signature.join()
+    : a.sequence > b.sequence;
 }

@@ -80,7 +80,7 @@ export class RoomQuotas {
 
 function requestsState(message: ControlMessage): boolean {
   if (message.type === 'proposal') return true;
-  if (message.type === 'group') return message.purpose !== 'version';
+  if (message.type === 'group') return message.purpose === 'open' || message.purpose === 'digest';
   return message.type === 'sync'
     ? message.wantsReply
     : ['hello', 'digest', 'requestRecords'].includes(message.type);
