@@ -13,7 +13,7 @@ const peerParts = path.join(import.meta.dirname, 'src/net/browser/simple-peer-pa
 const noDebug = path.join(import.meta.dirname, 'src/net/browser/no-debug.ts');
 /** Vite's preload helper must be among these, or the worker would import it from the page's chunk. */
 const commonModules =
-  /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/\w+\/src\/(?:core|encoding|util|wire)\/(?!util\/random|messages|preview)|\/manifest\.ts$|client\/src\/(?:api\/(?:error|limits)|net\/framing\/send-queue|node\/keys\/keys|node\/disk\/(?:database|opfs-folder))\.ts$|\/(?:commands\/bounds|store\/command-text|node\/(?:limits|options)|breakpoint|trace\/(?:kinds|events)|evidence\/signed|statement|link-requests|message-steps|faults\/(?:faults|strategies|byzantine|manual-play)|reply)\.ts$/;
+  /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/\w+\/src\/(?:core|encoding|util|wire)\/(?!util\/random|messages|preview)|\/manifest\.ts$|client\/src\/(?:api\/(?:error|limits)|net\/framing\/send-queue|node\/keys\/keys|node\/disk\/(?:database|opfs-folder))\.ts$|\/(?:commands\/bounds|store\/command-text|node\/(?:limits|options)|breakpoint|trace\/(?:kinds|events)|evidence\/signed|statement|link-requests|group-disk|message-steps|faults\/(?:faults|strategies|byzantine|manual-play)|reply)\.ts$/;
 /** Modules of the first download that only the page needs, and that would otherwise each get a small chunk. */
 const pageModules =
   /node_modules\/@?preact\/|client\/src\/(?:api\/(?:availability|labs|seating)|room\/state\/document\/(?:document|breakpoints|lesson)|room\/(?:state\/done-callback|observation\/nodes\/run-status|members\/tabs\/signed-broadcast)|ui\/text\/language|net\/(?:types|mesh\/listeners|signaling\/signals))\.ts$/;
@@ -182,25 +182,34 @@ const singleWasmCopy: Plugin = {
   },
 };
 
-/** Matches simple-peer's methods for media and for writing to a stream, and MessagePack's for decoding streams. */
+/**
+ * Matches simple-peer's methods for media and for writing to a stream, MessagePack's for decoding streams, and
+ * socket.io's for listening to every event.
+ */
 const unusedMethods =
-  /^( +)(?:async )?\*?(?:(?:add|remove|replace)(?:Track|Stream|Transceiver)|_write|_onFinish|decode(?:Multi|Array)?(?:Async|Stream)) ?\(.*\{$[\s\S]*?^\1\}$/gm;
+  /^( +)(?:async )?\*?(?:(?:add|remove|replace)(?:Track|Stream|Transceiver)|_write|_onFinish|_onTrack|_requestMissingTransceivers|(?:on|off|prepend|listeners)Any(?:Outgoing)?|decode(?:Multi|Array)?(?:Async|Stream)) ?\(.*\{$[\s\S]*?^\1\}$/gm;
 
 /**
- * Removes library code that never runs from the first download: those methods, debug messages, WebTransport, and
- * MessagePack's timestamps, which the wire format rejects.
+ * Removes library code that never runs from the first download: those methods, debug messages, WebTransport,
+ * simple-peer's addresses and callback-based statistics, and MessagePack's timestamps, which the wire format rejects.
  */
 const withoutUnusedCode: Plugin = {
   name: 'without-unused-code',
   enforce: 'pre',
   transform: {
     filter: {
-      id: /simple-peer\/index\.js$|msgpack\/dist\.esm\/(?:Decoder|ExtensionCodec)\.mjs$|engine\.io-client\/build\/esm\/transports\/index\.js$/,
+      id: /simple-peer\/index\.js$|msgpack\/dist\.esm\/(?:Decoder|ExtensionCodec)\.mjs$|engine\.io-client\/build\/esm\/transports\/index\.js$|socket\.io-client\/build\/esm\/socket\.js$/,
     },
     handler: (code) => ({
       code: code
         .replaceAll(unusedMethods, '')
         .replaceAll('this._debug(', 'false && this._debug(')
+        .replaceAll(
+          /this\._onTrack\(event\)|if \(!this\.initiator\) this\._requestMissingTransceivers\(\)/g,
+          '',
+        )
+        .replace(/let local = localCandidates[\s\S]*?this\.remotePort\s+\)/, '')
+        .replace('this._pc.getStats.length === 0 || this._isReactNativeWebrtc', 'true')
         .replace('this.register(timestampExtension);', '')
         .replace('webtransport: WT,', ''),
       map: null,

@@ -26,8 +26,8 @@ import {
   type StoredTab,
 } from '../../src/room/index.js';
 import type { SpareLaunch } from '../../src/room/room-options.js';
-import { authoring } from '../../src/room/state/changes/apply-change.js';
 import { signFirstDocumentVersion } from '../../src/room/state/document/sign-document.js';
+import { ChangeAuthor } from '../../src/room/state/replication/change-author.js';
 import { RoomGossipOverlay } from '../../src/room/transport/control-plane/room-overlay.js';
 import { issueTicket, signTicket } from '../../src/room/upkeep/issue-ticket.js';
 import { createFakeSignature } from '../net/virtual-identity.js';
@@ -463,7 +463,7 @@ export class VirtualTab {
       admission: ports.admission,
       mesh,
       loadOverlay: (done) => done(RoomGossipOverlay),
-      loadChanges: (done) => done(authoring),
+      loadChanges: (done) => done(ChangeAuthor),
       createTunnelMesh: (options, done) => scheduler.soon(() => done(ports.createRelayMesh(events, options))),
       version: this.#version,
       tabs: this.#tabs,

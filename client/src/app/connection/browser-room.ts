@@ -70,7 +70,7 @@ const loadOverlay: RoomOptions['loadOverlay'] = (done) => {
 
 const loadChanges: RoomOptions['loadChanges'] = (done) => {
   import('./hosting.js').then(
-    ({ authoring }) => done(authoring),
+    ({ ChangeAuthor }) => done(ChangeAuthor),
     (cause: unknown) => done(new QuorateError('load-failed', String(cause))),
   );
 };

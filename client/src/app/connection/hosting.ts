@@ -23,7 +23,7 @@ import { chosenSpeed } from '../../workbench/setup/speed.js';
 
 /* The parts of a connection that only a spectator or a tab that signs tickets or documents needs. They are not in a student's first download. */
 
-export { authoring } from '../../room/state/changes/apply-change.js';
+export { ChangeAuthor } from '../../room/state/replication/change-author.js';
 export { issueTicket } from '../../room/upkeep/issue-ticket.js';
 
 /** Creates a host's identity and obtains its room code. Takes another key if a room already has that code. */

@@ -1,6 +1,8 @@
+import { formatNumber } from '../../ui/text/sentence.js';
 import type { groupLobbyText, groupResultsText, groupStatusText, groupsText, seatsText } from './text.js';
 
 export const groups: typeof groupsText.value = {
+  groupCount: (n) => `그룹 ${formatNumber(n)}개`,
   kinds: { lab: '그룹 실습', lesson: '레슨', protocol: '자유 실험' },
   round: (number) => `${number}라운드`,
   step: (number) => `장면 ${number}`,

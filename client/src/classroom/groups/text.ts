@@ -3,6 +3,7 @@ import { joinNames } from '../../ui/text/lists.en.js';
 import { formatCount, pluralize } from '../../ui/text/sentence.js';
 
 export const groupsText = defineText('groups', {
+  groupCount: (n: number) => formatCount(n, 'group'),
   kinds: { lab: 'Group lab', lesson: 'Lesson', protocol: 'Free experiments' },
   round: (number: number) => `Round ${number}`,
   step: (number: number) => `Step ${number}`,

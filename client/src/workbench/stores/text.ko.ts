@@ -1,4 +1,3 @@
-import { formatNumber } from '../../ui/text/sentence.js';
 import type { errorsText, groupText, noticesText } from './text.js';
 
 const loadFailed =
@@ -79,5 +78,4 @@ export const group: typeof groupText.value = {
   name: (n) => `그룹 ${n}`,
   pausedBy: (host) => `호스트(${host})가 모든 그룹을 일시정지했습니다.`,
   onlyWatches: '이 탭은 그룹에 속하지 않아 관람만 할 수 있습니다.',
-  count: (n) => `그룹 ${formatNumber(n)}개`,
 };

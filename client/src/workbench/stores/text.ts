@@ -1,5 +1,4 @@
 import { defineText } from '../../ui/text/language.js';
-import { formatCount } from '../../ui/text/sentence.js';
 
 const loadFailed =
   'Part of this page did not load, because the server was updated or unreachable. Reload this tab while the server is running.';
@@ -82,5 +81,4 @@ export const groupText = defineText('group', {
   name: (n: number) => `Group ${n}`,
   pausedBy: (host: string) => `${host} has paused every group.`,
   onlyWatches: 'This tab is not in a group, so it can only watch.',
-  count: (n: number) => formatCount(n, 'group'),
 });

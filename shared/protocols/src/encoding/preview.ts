@@ -3,9 +3,6 @@ import { truncateText } from '../core/index.js';
 import { decodeValue } from './value.js';
 import { WireError } from './wire-error.js';
 
-/** Maximum number of characters in the preview of a delivered payload. */
-export const maxPayloadPreviewLength = 64;
-
 /** Renders a user's payload, normally one encoded value, as text of at most `maxLength` characters. */
 export function formatPayloadPreview(payload: Uint8Array, maxLength: number): string {
   const value = decodePayloadForDisplay(payload, maxLength);

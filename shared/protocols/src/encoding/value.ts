@@ -89,3 +89,6 @@ export function tryDecodeValue(bytes: Uint8Array): unknown {
     throw error;
   }
 }
+
+/** Maximum number of characters in the preview of a delivered payload. */
+export const maxPayloadPreviewLength = 64;

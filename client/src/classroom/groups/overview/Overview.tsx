@@ -41,7 +41,7 @@ export function Overview({ assignment }: { readonly assignment: GroupAssignment 
   const stuckCount = rows.filter(({ status }) => status.kind === 'stuck').length;
   const caption = [
     text.kinds[activity.kind],
-    groupText.value.count(rows.length),
+    groupsText.value.groupCount(rows.length),
     ...(assignment.paused ? [groupStatusText.value.paused] : []),
     ...(stuckCount > 0 ? [groupStatusText.value.needHelp(stuckCount)] : []),
   ];

@@ -153,7 +153,7 @@ function OutcomeCounts({ groups }: Pick<QuestionResults, 'groups'>) {
     <ul class="group-results">
       {[...new Set(summaries)].map((summary) => (
         <li key={summary} class="panel">
-          <h2>{groupText.value.count(summaries.filter((each) => each === summary).length)}</h2>
+          <h2>{groupsText.value.groupCount(summaries.filter((each) => each === summary).length)}</h2>
           <p>{summary}</p>
         </li>
       ))}

@@ -13,9 +13,9 @@ import {
 import { Listeners, type SignatureVerifier } from '../../../net/index.js';
 import type { NodeHandle } from '../../../node/index.js';
 import { Roster } from '../../members/tabs/roster.js';
-import { authoring } from '../../state/changes/apply-change.js';
 import type { DocumentChange } from '../../state/changes/changes.js';
 import type { RoomDocumentVersion, Signer } from '../../state/document/signed.js';
+import { ChangeAuthor } from '../../state/replication/change-author.js';
 import { RoomDocuments } from '../../state/replication/room-documents.js';
 import type { ControlMessage } from '../../transport/control-plane/messages.js';
 import { PeerClocks } from '../../transport/control-plane/peer-clocks.js';
@@ -69,7 +69,7 @@ function openTab(
     crash: () => done.push('crash'),
   };
   const document = new RoomDocuments({
-    loadChanges: (done) => done(authoring),
+    loadChanges: (done) => done(ChangeAuthor),
     code: testRoomCode,
     self,
     signer,

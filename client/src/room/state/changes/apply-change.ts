@@ -24,7 +24,6 @@ import {
   upsertRun,
 } from '../document/document.js';
 import { isPollAcceptingAnswers } from '../document/poll.js';
-import { signRoomDocument } from '../document/sign-document.js';
 import { hasPrivilegedSpare, type RoomDocumentVersion } from '../document/signed.js';
 import { catchQuorateError } from '../done-callback.js';
 import { assertNoGroupWork, assertNothingRunning, requireGroup } from './activity-checks.js';
@@ -91,10 +90,6 @@ function computeNextVersion(change: DocumentChange, context: ChangeContext, nowM
     },
   };
 }
-
-/** The code that creates a document's next version. It is not in the first download. */
-export const authoring = { apply: applyDocumentChange, signRoomDocument };
-export type Authoring = typeof authoring;
 
 /**
  * Throws if a change would restart a run that has been stopped. Its nodes may have deleted their state, and

@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { QuorateError } from '../../../api/error.js';
 import { FairTaskQueue } from '../../../net/index.js';
-import type { AppliedChange, Authoring } from '../changes/apply-change.js';
+import { type AppliedChange, applyDocumentChange } from '../changes/apply-change.js';
 import {
   checkDocumentChangePermission,
   getPrecondition,
@@ -11,11 +11,17 @@ import {
 import type { DocumentChange } from '../changes/changes.js';
 import { createPermissionDeniedError, isController } from '../changes/permissions.js';
 import { countChangesBySigner } from '../document/document.js';
-import type { GroupKey } from '../document/group-document.js';
+import { signRoomDocument } from '../document/sign-document.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import { catchQuorateError, type DoneCallback } from '../done-callback.js';
 import type { OwnChange, OwnChanges } from './own-changes.js';
-import { type ProposalOutcome, proposalTimeoutMs, type Witnesses } from './proposal.js';
+import {
+  createLapsedError,
+  createUnconfirmedError,
+  type ProposalOutcome,
+  proposalTimeoutMs,
+  type Witnesses,
+} from './proposal.js';
 import type { AnyVersion, Signed, VersionHolder } from './version.js';
 
 /** Maximum number of queued changes per requesting tab. */
@@ -23,11 +29,15 @@ const maxQueuedChanges = 64;
 /** Maximum number of attempts at one change. An attempt fails if another version arrives meanwhile. */
 const maxAttempts = 16;
 
-export type ChangeLoader = (done: (authoring: Authoring | QuorateError) => void) => void;
+/** Loads `ChangeAuthor`, which is not in the first download. */
+export type ChangeLoader = (done: (loaded: typeof ChangeAuthor | QuorateError) => void) => void;
 
 /** An unsigned document, with the code that signs it. */
-export type NextVersion = AppliedChange &
-  Authoring & { readonly change: DocumentChange; readonly isWitnessed: boolean };
+export type NextVersion = AppliedChange & {
+  readonly signRoomDocument: typeof signRoomDocument;
+  readonly change: DocumentChange;
+  readonly isWitnessed: boolean;
+};
 
 /** A change that someone has requested. */
 export type Intent = Omit<OwnChange, 'number' | 'change'> & {
@@ -40,8 +50,13 @@ type Dependencies<Version extends AnyVersion> = VersionHolder<Version> & {
   readonly self: NodeId;
   readonly own: OwnChanges;
   readonly witnesses: Witnesses;
-  readonly loadChanges: ChangeLoader;
-  key(): GroupKey | null;
+  isClosed(): boolean;
+  askWitnesses(
+    base: Version,
+    signed: Signed<Version> | null,
+    deadlineMs: number,
+    done: (outcome: ProposalOutcome) => void,
+  ): void;
   dateMs(): number;
   combine(version: Version): RoomDocumentVersion;
   /** Signs a version that outranks `base` and that other tabs will accept, or fails. */
@@ -73,51 +88,32 @@ export class ChangeAuthor<Version extends AnyVersion> {
   readonly #context: Dependencies<Version>;
   readonly #queue = new FairTaskQueue(maxQueuedChanges);
   readonly #requests = new Set<Request<Version>>();
-  #isClosed = false;
 
   constructor(context: Dependencies<Version>) {
     this.#context = context;
   }
 
   make(intent: Intent, done: DoneCallback): void {
-    const request = { ...intent, refusal: null, deadlineMs: null, attemptsLeft: maxAttempts, proposed: [] };
-    const start = (ended: () => void): void => {
-      const finish: DoneCallback = (error) => {
+    const hasLapsed = this.#context.isClosed() && needsWitness(intent.change, intent.isAutomatic);
+    const refusal = hasLapsed ? createLapsedError() : null;
+    const request = { ...intent, refusal, deadlineMs: null, attemptsLeft: maxAttempts, proposed: [] };
+    const start = (ended: () => void): void =>
+      this.#attempt(request, (error) => {
         this.#requests.delete(request);
         try {
           done(error);
         } finally {
           ended();
         }
-      };
-      this.#context.loadChanges((code) =>
-        code instanceof QuorateError ? finish(code) : this.#attempt(code, request, finish),
-      );
-    };
+      });
     this.#requests.add(request);
     if (this.#queue.add(start, request.by)) return;
     this.#requests.delete(request);
     done(new QuorateError('busy', 'Too many room changes are queued. Try again.'));
   }
 
-  /** Calls `done` once this tab has a witness's version. That may be a newer one than it had. */
-  confirm(done: DoneCallback): void {
-    const { current, witnesses } = this.#context;
-    const base = current();
-    if (base === null || witnesses.isSoleSigner()) return done(null);
-    this.#askWitnesses(base, null, witnesses.now() + proposalTimeoutMs, (outcome) =>
-      done(outcome === 'unanswered' ? createUnconfirmedError() : this.#isClosed ? createLapsedError() : null),
-    );
-  }
-
-  /** Makes the changes that still need a witness lapse, because this tab now follows another document. */
-  close(): void {
-    this.#isClosed = true;
-    this.#refuseUnwitnessed(createLapsedError());
-  }
-
   /** `isAlone` is true if the previous attempt has shown that nobody is there to witness the change. */
-  #attempt(code: Authoring, request: Request<Version>, done: DoneCallback, { isAlone = false } = {}): void {
+  #attempt(request: Request<Version>, done: DoneCallback, { isAlone = false } = {}): void {
     const { self, own, witnesses, current, combine, sign } = this.#context;
     const { change, by, isAutomatic, atMs } = request;
     const base = current();
@@ -129,30 +125,32 @@ export class ChangeAuthor<Version extends AnyVersion> {
     );
     if (included !== undefined) return this.#commit(included, done);
     const whole = combine(base);
-    const applied = this.#apply(code, whole, request);
+    const applied = this.#apply(whole, request);
     if (applied instanceof QuorateError) return done(applied);
     const isWitnessed = needsWitness(change, isAutomatic) && !isAlone && !witnesses.isSoleSigner();
     const number = own.takeNumber(count);
     const changes = applied.document.changes.map((each) =>
       each.by === self ? { ...each, count: number } : each,
     );
-    const next = { ...applied, ...code, document: { ...applied.document, changes }, change, isWitnessed };
+    const next = {
+      ...applied,
+      signRoomDocument,
+      document: { ...applied.document, changes },
+      change,
+      isWitnessed,
+    };
     sign(base, next, (version) => {
-      if (current() !== base) return this.#attempt(code, request, done);
+      if (current() !== base) return this.#attempt(request, done);
       if (version instanceof QuorateError) return done(version);
       const precondition = getPrecondition(whole.document, change);
       const attempt = { version, base, own: { number, change, by, precondition, isAutomatic, atMs } };
-      if (isWitnessed) return this.#propose(code, request, attempt, done);
+      if (isWitnessed) return this.#propose(request, attempt, done);
       if (isControl(change) && !isAutomatic) this.hasUnsharedControl = true;
       this.#commit(attempt, done);
     });
   }
 
-  #apply(
-    code: Authoring,
-    whole: RoomDocumentVersion,
-    request: Request<Version>,
-  ): AppliedChange | QuorateError {
+  #apply(whole: RoomDocumentVersion, request: Request<Version>): AppliedChange | QuorateError {
     const { self, dateMs } = this.#context;
     const { change, by } = request;
     if (request.refusal !== null) return request.refusal;
@@ -165,7 +163,7 @@ export class ChangeAuthor<Version extends AnyVersion> {
     if (request.attemptsLeft === 0)
       return new QuorateError('busy', 'The change kept conflicting with other changes. Try again.');
     request.attemptsLeft -= 1;
-    const applied = catchQuorateError(() => code.apply(whole, change, self, dateMs(), by));
+    const applied = catchQuorateError(() => applyDocumentChange(whole, change, self, dateMs(), by));
     // A durable change applies to any version the first time. The reducer's error, if any, is the more precise one.
     const canLapse = (isControl(change) || request.isRepeat) && !(applied instanceof QuorateError);
     return canLapse && request.precondition !== getPrecondition(whole.document, change)
@@ -174,36 +172,26 @@ export class ChangeAuthor<Version extends AnyVersion> {
   }
 
   /** Adopts a version only after a witness has. Without one, this tab neither stores nor sends it again. */
-  #propose(code: Authoring, request: Request<Version>, attempt: Attempt<Version>, done: DoneCallback): void {
+  #propose(request: Request<Version>, attempt: Attempt<Version>, done: DoneCallback): void {
     const { witnesses, current, compare } = this.#context;
     const { version, base } = attempt;
     request.proposed.push(attempt);
     // The page may have been suspended since the control was requested.
     const latestStartMs = isControl(request.change) ? request.atMs + proposalTimeoutMs : Infinity;
     request.deadlineMs ??= Math.min(witnesses.now(), latestStartMs) + proposalTimeoutMs;
-    this.#askWitnesses(base, version.signed, request.deadlineMs, (outcome) => {
+    this.#context.askWitnesses(base, version.signed, request.deadlineMs, (outcome) => {
       if (outcome === 'accepted' && compare(version, current() ?? base) >= 0) {
         this.hasUnsharedControl = false;
         return this.#commit(attempt, done);
       }
       // The queued changes would otherwise take effect whenever the network returns.
-      if (outcome === 'unanswered') this.#refuseUnwitnessed(createUnconfirmedError());
-      this.#attempt(code, request, done, { isAlone: outcome === 'alone' });
+      if (outcome === 'unanswered') this.refuseUnwitnessed(createUnconfirmedError());
+      this.#attempt(request, done, { isAlone: outcome === 'alone' });
     });
   }
 
-  #askWitnesses(
-    base: Version,
-    signed: Signed<Version> | null,
-    deadlineMs: number,
-    done: (outcome: ProposalOutcome) => void,
-  ): void {
-    const { witnesses, key, current } = this.#context;
-    const isOutdated = (): boolean => current() !== base || this.#isClosed;
-    witnesses.propose({ key: key(), base: base.digest, signed, deadlineMs, isOutdated }, done);
-  }
-
-  #refuseUnwitnessed(error: QuorateError): void {
+  /** Makes the pending changes that need a witness fail. */
+  refuseUnwitnessed(error: QuorateError): void {
     for (const request of this.#requests)
       if (needsWitness(request.change, request.isAutomatic)) request.refusal ??= error;
   }
@@ -227,15 +215,4 @@ export class ChangeAuthor<Version extends AnyVersion> {
       done(null);
     }
   }
-}
-
-function createLapsedError(): QuorateError {
-  return new QuorateError('conflict', 'Someone else changed this first, so your change was not applied.');
-}
-
-function createUnconfirmedError(): QuorateError {
-  return new QuorateError(
-    'unreachable',
-    'No other tab confirmed the change. Check your connection and try again.',
-  );
 }

@@ -1,4 +1,4 @@
-import { authoring } from '../changes/apply-change.js';
+import { ChangeAuthor } from './change-author.js';
 
 // @module-tag seeded
 
@@ -52,7 +52,7 @@ function tab(signer: Signer | null, stored: RoomDocumentVersion | null): Tab {
   const toBroadcast: RoomDocumentVersion[] = [];
   const self = signer?.node ?? 'watcher'.repeat(3);
   const replica = new RoomDocumentReplica({
-    loadChanges: (done) => done(authoring),
+    loadChanges: (done) => done(ChangeAuthor),
     code: testRoomCode,
     self,
     // Sign and verify asynchronously, as a browser does, so that operations can overlap.

@@ -10,9 +10,16 @@ import type { GroupKey } from '../document/group-document.js';
 import { createSigningError, type RoomDocumentVersion, type Signer } from '../document/signed.js';
 import type { DoneCallback } from '../done-callback.js';
 import { CountedLog } from '../rejections.js';
-import { ChangeAuthor, type ChangeLoader, type NextVersion } from './change-author.js';
+import type { ChangeAuthor, ChangeLoader, Intent, NextVersion } from './change-author.js';
 import { maxOwnChanges, type OwnChange, OwnChanges, type StoredChanges } from './own-changes.js';
-import { noWitnesses, proposalTimeoutMs, type Witnesses } from './proposal.js';
+import {
+  createLapsedError,
+  createUnconfirmedError,
+  noWitnesses,
+  type ProposalOutcome,
+  proposalTimeoutMs,
+  type Witnesses,
+} from './proposal.js';
 import type { AnyVersion, Signed, VersionHolder } from './version.js';
 import { VersionInbox } from './version-inbox.js';
 
@@ -64,7 +71,6 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   abstract readonly key: GroupKey | null;
   readonly #options: Required<DocumentReplicaOptions>;
   readonly #inbox: VersionInbox<Version>;
-  readonly #author: ChangeAuthor<Version>;
   readonly #own: OwnChanges;
   readonly #log = new CountedLog<Omit<RejectedRoomUpdate, 'count'>>(
     maxRejections,
@@ -72,6 +78,14 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   );
   readonly #studentChanges = new KeyedTokenBuckets(studentChangeLimits);
   readonly #repetitions = new KeyedTokenBuckets(repetitionLimits);
+  readonly #holder: VersionHolder<Version> = {
+    current: () => this.#version,
+    compare: (a, b) => this.compare(a, b),
+    adopt: (next, mustBroadcast) => this.#adopt(next, mustBroadcast),
+  };
+  /** Null until this tab first makes a change. */
+  #author: ChangeAuthor<Version> | null = null;
+  #isClosed = false;
   #version: Version | null;
   #adoptedAtMs: number;
 
@@ -80,13 +94,8 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     this.#own = new OwnChanges(changes);
     this.#version = version;
     this.#adoptedAtMs = options.dateMs();
-    const holder: VersionHolder<Version> = {
-      current: () => this.#version,
-      compare: (a, b) => this.compare(a, b),
-      adopt: (next, mustBroadcast) => this.#adopt(next, mustBroadcast),
-    };
     this.#inbox = new VersionInbox({
-      ...holder,
+      ...this.#holder,
       dateMs: options.dateMs,
       adoptedAtMs: () => this.#adoptedAtMs,
       decode: (from, signed) => this.decode(from, signed),
@@ -100,14 +109,6 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
         this.note(kind, from, message);
         this.#rejected.emit(from, kind, message);
       },
-    });
-    this.#author = new ChangeAuthor({
-      ...this.#options,
-      ...holder,
-      own: this.#own,
-      key: () => this.key,
-      combine: (held) => this.combine(held),
-      sign: (...given) => this.#signAcceptable(...given),
     });
   }
 
@@ -154,17 +155,26 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   readonly whenSettled = (done: () => void): void => this.#inbox.whenSettled(done);
   readonly forget = (peer: NodeId): void => this.#inbox.forget(peer);
   protected readonly refuse: VersionInbox<Version>['refuse'] = (...given) => this.#inbox.refuse(...given);
-  readonly confirm = (done: DoneCallback): void => this.#author.confirm(done);
+
+  /** Calls `done` once this tab has a witness's version. That may be a newer one than it had. */
+  confirm(done: DoneCallback): void {
+    const { witnesses } = this.#options;
+    if (this.#version === null || witnesses.isSoleSigner()) return done(null);
+    this.#askWitnesses(this.#version, null, witnesses.now() + proposalTimeoutMs, (outcome) =>
+      done(outcome === 'unanswered' ? createUnconfirmedError() : this.#isClosed ? createLapsedError() : null),
+    );
+  }
 
   /** Records that another person's tab has this tab's version. */
   markShared(): void {
-    this.#author.hasUnsharedControl = false;
+    if (this.#author !== null) this.#author.hasUnsharedControl = false;
   }
 
   /** Makes the pending controls lapse, because this tab now follows another document. `by` has changed the activity, if anyone has. */
   close(by: NodeId | null): void {
-    this.#author.close();
-    if (this.#author.hasUnsharedControl && by !== null && by !== this.#options.self)
+    this.#isClosed = true;
+    this.#author?.refuseUnwitnessed(createLapsedError());
+    if (this.#author?.hasUnsharedControl && by !== null && by !== this.#options.self)
       this.#lost.emit('conflict', by, 'The group had moved on to another activity.');
   }
 
@@ -187,16 +197,43 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     if (isLimited && !this.#studentChanges.tryConsume(by, dateMs()))
       return done(new QuorateError('busy', 'Too many requests from this tab. Try again in a few seconds.'));
     const { precondition = this.getPrecondition(change), isAutomatic = isAutomaticKind(change) } = options;
-    this.#author.make(
-      { change, by, precondition, isAutomatic, isRepeat: false, atMs: witnesses.now() },
-      done,
-    );
+    this.#make({ change, by, precondition, isAutomatic, isRepeat: false, atMs: witnesses.now() }, done);
   }
 
   /** Adds an entry to `rejectedUpdates`. */
   note(kind: RejectedRoomUpdate['kind'], from: NodeId, message: string): void {
     this.#log.add({ kind, from, message, atMs: this.#options.dateMs() });
     this.#options.changed.emit();
+  }
+
+  #make(intent: Intent, done: DoneCallback): void {
+    if (this.#author !== null) return this.#author.make(intent, done);
+    this.#options.loadChanges((Author) => {
+      if (Author instanceof QuorateError) return done(Author);
+      this.#author ??= new Author({
+        ...this.#options,
+        ...this.#holder,
+        own: this.#own,
+        isClosed: () => this.#isClosed,
+        askWitnesses: (...given) => this.#askWitnesses(...given),
+        combine: (held) => this.combine(held),
+        sign: (...given) => this.#signAcceptable(...given),
+      });
+      this.#author.make(intent, done);
+    });
+  }
+
+  #askWitnesses(
+    base: Version,
+    signed: Signed<Version> | null,
+    deadlineMs: number,
+    done: (outcome: ProposalOutcome) => void,
+  ): void {
+    const isOutdated = (): boolean => this.#version !== base || this.#isClosed;
+    this.#options.witnesses.propose(
+      { key: this.key, base: base.digest, signed, deadlineMs, isOutdated },
+      done,
+    );
   }
 
   #signAcceptable(base: Version, next: NextVersion, done: (version: Version | QuorateError) => void): void {
@@ -251,7 +288,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       else if (!this.#repetitions.tryConsume(winner.signer, dateMs()))
         report('conflict', `${change.kind}: It was overwritten too often.`);
       else
-        this.#author.make({ ...intent, change, isRepeat: true }, (error) => {
+        this.#make({ ...intent, change, isRepeat: true }, (error) => {
           if (error !== null && !isSharedStep(this.combine(winner), change))
             report('conflict', `${change.kind}: ${error.message}`);
         });

@@ -1,3 +1,4 @@
+import { QuorateError } from '../../../api/error.js';
 import type { GroupKey } from '../document/group-document.js';
 import type { SignedBody, SignedDocument } from '../document/signed.js';
 
@@ -35,3 +36,14 @@ export const noWitnesses: Witnesses = {
   isSoleSigner: () => true,
   propose: (_, done) => done('alone'),
 };
+
+export function createLapsedError(): QuorateError {
+  return new QuorateError('conflict', 'Someone else changed this first, so your change was not applied.');
+}
+
+export function createUnconfirmedError(): QuorateError {
+  return new QuorateError(
+    'unreachable',
+    'No other tab confirmed the change. Check your connection and try again.',
+  );
+}
