@@ -11,12 +11,15 @@ const conditions = ['source', ...defaultClientConditions];
 
 const peerParts = path.join(import.meta.dirname, 'src/net/browser/simple-peer-parts.ts');
 const noDebug = path.join(import.meta.dirname, 'src/net/browser/no-debug.ts');
-/** Vite's preload helper must be among these, or the worker would import it from the page's chunk. */
+/**
+ * Vite's preload helper must be among these, or the worker would import it from the page's chunk. A match is included
+ * even if joining does not use it, provided that an index re-exports it, so the lookahead lists such modules.
+ */
 const commonModules =
-  /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/\w+\/src\/(?:core|encoding|util|wire)\/(?!util\/random|messages|preview)|\/manifest\.ts$|client\/src\/(?:api\/(?:error|limits)|net\/framing\/send-queue|node\/keys\/keys|node\/disk\/(?:database|opfs-folder))\.ts$|\/(?:commands\/bounds|store\/command-text|node\/(?:limits|options)|breakpoint|trace\/(?:kinds|events)|evidence\/signed|statement|link-requests|group-disk|message-steps|faults\/(?:faults|strategies|byzantine|manual-play)|reply)\.ts$/;
+  /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/\w+\/src\/(?:core|encoding|util|wire)\/(?!util\/random|messages|preview|suspicion|safety-rules)|\/manifest\.ts$|client\/src\/(?:api\/(?:error|limits)|net\/framing\/send-queue|node\/keys\/keys|node\/disk\/(?:database|opfs-folder))\.ts$|\/(?:commands\/bounds|store\/command-text|node\/(?:limits|options)|breakpoint|trace\/(?:kinds|events)|evidence\/signed|statement|link-requests|group-disk|message-steps|faults\/(?:faults|strategies|byzantine|manual-play)|reply)\.ts$/;
 /** Modules of the first download that only the page needs, and that would otherwise each get a small chunk. */
 const pageModules =
-  /node_modules\/@?preact\/|client\/src\/(?:api\/(?:availability|labs|seating)|room\/state\/document\/(?:document|breakpoints|lesson)|room\/(?:state\/done-callback|observation\/nodes\/run-status|members\/tabs\/signed-broadcast)|ui\/text\/language|net\/(?:types|mesh\/listeners|signaling\/signals))\.ts$/;
+  /node_modules\/@?preact\/|client\/src\/(?:api\/(?:availability|groups|labs|seating)|room\/state\/document\/(?:document|breakpoints|lesson)|room\/(?:state\/done-callback|observation\/nodes\/run-status|members\/tabs\/signed-broadcast)|ui\/text\/language|net\/(?:types|mesh\/listeners|signaling\/signals))\.ts$/;
 
 /** Modules that connect to the signaling server. They must not import the other chunks. */
 const headStartModules =

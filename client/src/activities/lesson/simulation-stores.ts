@@ -2,6 +2,7 @@ import { computed } from '@preact/signals';
 import type { Cluster } from '../../cluster/cluster.js';
 import { withoutControl } from '../../cluster/without-control.js';
 import { createStores, type Stores } from '../../workbench/stores/index.js';
+import { getTimeline } from '../../workbench/stores/timeline.js';
 import { rankTabs } from '../stage/start.js';
 import type { Lesson } from './lesson.js';
 import type { FindNodeName } from './step-text.js';
@@ -24,6 +25,8 @@ export function createSimulationStores(
   );
   const nodes = computed(() => rename(cluster.nodes.value));
   const own = createStores({ cluster: { ...withoutControl(cluster), nodes }, room: null, connection: null });
+  // The timeline is created without the room, so that the projector does not follow a simulation.
+  getTimeline(own);
   const { room, connection, commands, navigation } = page;
   return { ...own, room, connection, commands, navigation };
 }

@@ -4,6 +4,7 @@ import { openPlayground, usePlaygroundBrowser } from '../../../testing/live/play
 import { encodeSavedRun } from '../../cluster/simulated/saved-run.js';
 import { parsePlaygroundHash } from '../../workbench/setup/playground-url.js';
 import { createStores, type Stores } from '../../workbench/stores/index.js';
+import { getTimeline } from '../../workbench/stores/timeline.js';
 import { stepViewedMessage } from './Branches.js';
 import { describeAction, getBranchLabel } from './describe-action.js';
 
@@ -136,7 +137,7 @@ test('shows the same past point of the timeline after a page reload', async () =
   const { now, pass } = await afterCrash();
   const shown = ({ viewStore }: Stores) =>
     viewStore.past.shown.value?.view.narration.events.map(({ kind }) => kind);
-  for (let back = 0; back < 3; back += 1) now().stores.timeline.stepBack();
+  for (let back = 0; back < 3; back += 1) getTimeline(now().stores).stepBack();
   await pass(500);
   expect(shown(now().stores)).toEqual(['elected', 'committed']);
   now().stores.navigation.show('cluster');
@@ -152,7 +153,7 @@ test('dropping a message at a past point of the run creates a new branch of the 
   await Promise.all([quorate.broadcast('tea'), pass(8_000)]);
   const sent = stores.viewStore.now.value.completed.findLast(({ info }) => info.entries > 0);
   if (sent === undefined) throw new Error('expected a message with an entry');
-  stores.timeline.showTime(sent.sentMs + 2);
+  getTimeline(stores).showTime(sent.sentMs + 2);
   await Promise.all([stepViewedMessage(now().play, sent, 'lose'), pass(1_000)]);
   expect(now().stores.commands.actionError.value).toBeNull();
   expect(now().stores.viewStore.now.value.completed).toContainEqual(

@@ -24,6 +24,7 @@ import {
   savePlaygroundToUrl,
 } from '../../workbench/setup/playground-url.js';
 import { createStores, type Stores } from '../../workbench/stores/index.js';
+import { getTimeline } from '../../workbench/stores/timeline.js';
 import type { ViewStore } from '../../workbench/stores/view-store.js';
 import type { PlaygroundState } from './context.js';
 
@@ -206,10 +207,9 @@ function getViewedTimelinePosition(viewStore: ViewStore): number | null {
  * Shows the run at `position`, a fractional index into the timeline's events, as soon as the run's view state
  * is available.
  */
-function showTimelinePosition(
-  { viewStore, timeline }: Stores<'viewStore' | 'timeline'>,
-  position: number,
-): void {
+function showTimelinePosition(stores: Stores, position: number): void {
+  const { viewStore } = stores;
+  const timeline = getTimeline(stores);
   const end = effect(() => {
     if (viewStore.now.value.run === null) return;
     queueMicrotask(() => {

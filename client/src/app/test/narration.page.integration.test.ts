@@ -13,6 +13,7 @@ import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getClusterMembers } from '../../workbench/members.js';
 import { getChosenOptions } from '../../workbench/setup/run-choices.js';
 import type { Stores } from '../../workbench/stores/index.js';
+import { getTimeline } from '../../workbench/stores/timeline.js';
 
 beforeEach(() => stubBrowser());
 
@@ -133,10 +134,10 @@ test("hides the result of the user's last command while the user views an earlie
     () => stores.commands.visibleLastMessage?.outcome.type === 'sent',
   );
   await advanceTimeUntilFound('there is an earlier timeline event', () =>
-    stores.timeline.previousEventIndex(),
+    getTimeline(stores).previousEventIndex(),
   );
-  stores.timeline.stepBack();
+  getTimeline(stores).stepBack();
   expect(stores.commands.visibleLastMessage).toBeNull();
-  stores.timeline.goToNow();
+  getTimeline(stores).goToNow();
   expect(stores.commands.visibleLastMessage?.text).toBe('pizza');
 });

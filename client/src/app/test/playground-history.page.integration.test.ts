@@ -7,6 +7,7 @@ import { stripMarkup } from '../../ui/text/sentence.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getTimelineEventLabel } from '../../workbench/headline/Timeline.js';
 import type { Stores } from '../../workbench/stores/index.js';
+import { getTimeline } from '../../workbench/stores/timeline.js';
 import { describeAction, getBranchLabel } from '../playground/describe-action.js';
 
 usePlaygroundBrowser();
@@ -32,7 +33,9 @@ const readTimeline = (stores: Stores) =>
   stores.viewStore.now.value.narration.events.map((event) => getTimelineEventLabel(stores, event));
 const readHeadline = (stores: Stores) => stripMarkup(chooseHeadline(stores)?.text ?? '');
 
-function showEvent({ viewStore, timeline }: Stores, index: number): void {
+function showEvent(stores: Stores, index: number): void {
+  const { viewStore } = stores;
+  const timeline = getTimeline(stores);
   timeline.showTime(convertTimelinePositionToTime(viewStore.now.value.narration.events, index, 0));
 }
 
@@ -65,7 +68,7 @@ test('a stopped branch keeps its history, also after switching branches and afte
     expect([readTimeline(stores), readHeadline(stores)]).toEqual([timeline, 'The run has stopped.']);
     showEvent(stores, 0);
     expect(readHeadline(stores)).toBe('Ada is the leader.');
-    stores.timeline.goToNow();
+    getTimeline(stores).goToNow();
   };
   await act(now().quorate.stop());
   expectHistory(now().stores);

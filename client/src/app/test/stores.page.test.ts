@@ -5,6 +5,7 @@ import type { ClusterStatus, GroupInfo, TraceScope } from '../../api/types.js';
 import { controlRun, performAction } from '../../workbench/actions/action.js';
 import { reducers } from '../../workbench/reducers.js';
 import { createStores, type Stores } from '../../workbench/stores/index.js';
+import { getTimeline } from '../../workbench/stores/timeline.js';
 import { followTraceScope } from '../trace-scope.js';
 
 beforeEach(() => {
@@ -52,12 +53,12 @@ const put = { op: 'put', path: '/a', value: 1 } as const;
 
 test('clears the highlighted trace event and the selected node when the next run starts', () => {
   const { stores, selectRun } = makeStores();
-  stores.timeline.jumpedTo.value = { run: 'first', node: 'a', atMs: 7, description: '' };
+  getTimeline(stores).jumpedTo.value = { run: 'first', node: 'a', atMs: 7, description: '' };
   stores.selection.inspect({ node: 'a' });
   selectRun(null);
-  expect(stores.timeline.jumpedTo.value?.run).toBe('first');
+  expect(getTimeline(stores).jumpedTo.value?.run).toBe('first');
   selectRun('second');
-  expect(stores.timeline.jumpedTo.value).toBeNull();
+  expect(getTimeline(stores).jumpedTo.value).toBeNull();
   expect(stores.selection.inspected.value).toBeNull();
 });
 

@@ -5,6 +5,7 @@ import { type Action, ActionButton, controlRoom } from '../../workbench/actions/
 import type { Feature } from '../../workbench/feature.js';
 import { type Stores, useStores } from '../../workbench/stores/index.js';
 import { canManageRoom, getAssignment, isStudyGroup } from '../../workbench/stores/room.js';
+import { getTimeline } from '../../workbench/stores/timeline.js';
 import { hasFinished } from '../groups/activity.js';
 import { EndActivityDialog } from '../groups/overview/dialogs.js';
 import { groupsText } from '../groups/text.js';
@@ -74,7 +75,9 @@ const endOrConfirm: Action = {
  * Returns this page to the lobby whenever an activity ends, whichever screen or earlier time its user had selected.
  * Returns an unsubscribe function.
  */
-function followActivityEnd({ room, commands, navigation, timeline }: Stores): () => void {
+function followActivityEnd(stores: Stores): () => void {
+  const { room, commands, navigation } = stores;
+  const timeline = getTimeline(stores);
   // A change of protocol stops one run before it starts the next.
   const isActive = computed(() => hasActivity(room) || commands.startingProtocol.value !== null);
   return isActive.subscribe((active) => {

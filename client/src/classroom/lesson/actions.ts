@@ -15,6 +15,7 @@ import { type Action, controlRoom, controlRun } from '../../workbench/actions/ac
 import { openExportDialog } from '../../workbench/figure-export/ExportDialog.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs, requireRoom } from '../../workbench/stores/room.js';
+import { getTimeline } from '../../workbench/stores/timeline.js';
 import { figureExportText } from '../../workbench/text.js';
 import { getCurriculum } from '../curriculum.js';
 import {
@@ -140,7 +141,7 @@ export function createStartAction(
       const room = requireRoom(stores.room);
       stores.navigation.overlay.value = null;
       stores.commands.setScript(null);
-      stores.timeline.goToNow();
+      getTimeline(stores).goToNow();
       latestTeachingSession.value?.end();
       // A new lesson must not inherit the example commands of the one that it replaces.
       if (lessonLanguage.peek() !== undefined && (options?.step ?? 1) === 1)

@@ -7,6 +7,7 @@ import { narrationText } from '../headline/text.js';
 import { safetyText } from '../safety/text.js';
 import type { Stores } from '../stores/index.js';
 import { canTypeFreely, getRoomInfo } from '../stores/room.js';
+import { getTimeline } from '../stores/timeline.js';
 import { chatText, runControlsText } from '../text.js';
 import { type Action, controlRun } from './action.js';
 import { actionText } from './action.text.js';
@@ -41,9 +42,9 @@ const selectAdjacentNode: Action = {
 export const stepBack: Action = {
   label: () => `◀ ${narrationText.value.before}`,
   shortcut: { keys: ['b'], help: () => actionText.value.shortcuts.stepBack },
-  disabledReason: ({ timeline }) =>
-    timeline.previousEventIndex() === null ? narrationText.value.nothingBefore : null,
-  perform: ({ timeline }) => timeline.stepBack(),
+  disabledReason: (stores) =>
+    getTimeline(stores).previousEventIndex() === null ? narrationText.value.nothingBefore : null,
+  perform: (stores) => getTimeline(stores).stepBack(),
 };
 
 /** A speed at which individual messages can be followed by eye. */
@@ -67,12 +68,14 @@ export const replaySlowly: Action = {
   disabledReason: (stores) => (getReplayRange(stores) === null ? narrationText.value.nothingBefore : null),
   perform: (stores) => {
     const range = getReplayRange(stores);
-    if (range !== null) stores.timeline.replay(range);
+    if (range !== null) getTimeline(stores).replay(range);
   },
 };
 
 /** Returns whether this tab, and any projector that follows it, shows the present. */
-export function isShowingNow({ cluster, room, roster, viewStore, timeline }: Stores): boolean {
+export function isShowingNow(stores: Stores): boolean {
+  const { cluster, room, roster, viewStore } = stores;
+  const timeline = getTimeline(stores);
   // The projector may still show a replay that this tab requested, for example before it switched groups.
   const replay = getRoomInfo(room)?.projectorReplay ?? null;
   const hasOwnReplay = replay !== null && replay.run === getRunId(cluster) && replay.by === roster.self?.id;
@@ -84,7 +87,7 @@ export const goToNow: Action = {
   kind: (stores) => (isShowingNow(stores) ? 'plain' : 'main'),
   shortcut: { keys: ['n'], help: () => actionText.value.shortcuts.goToNow },
   disabledReason: (stores) => (isShowingNow(stores) ? narrationText.value.isNow : null),
-  perform: ({ timeline }) => timeline.goToNow(),
+  perform: (stores) => getTimeline(stores).goToNow(),
 };
 
 export const runActions: readonly Action[] = [typeCommand, selectAdjacentNode, stepBack, goToNow];

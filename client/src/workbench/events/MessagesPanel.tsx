@@ -6,6 +6,7 @@ import { fitName } from '../../figure/shapes.js';
 import { usePicture } from '../picture/use-picture.js';
 import { getRunProtocolText } from '../run-protocol.js';
 import { useStores, useViewStore } from '../stores/index.js';
+import { getTimeline } from '../stores/timeline.js';
 import { eventLogText, messagesText, traceGapsText } from '../text.js';
 import { listLaneEvents, listRecentArrows } from './message-rows.js';
 import './events.css';
@@ -27,7 +28,9 @@ const preferredSize = { width: 480, height: 420 };
 
 /** Shows the recent messages as a sequence diagram, and the latest events as sentences below it. */
 export function MessagesPanel() {
-  const { cluster, viewStore, timeline, selection, navigation } = useStores();
+  const stores = useStores();
+  const { cluster, viewStore, selection, navigation } = stores;
+  const timeline = getTimeline(stores);
   const { actors, toArrow } = usePicture();
   const text = messagesText.value;
   const view = viewStore.panels.value;
@@ -81,7 +84,9 @@ export function MessagesPanel() {
 
 /** Describes the event that the user has jumped to, with a button that returns to the live view. */
 function JumpBanner() {
-  const { viewStore, timeline } = useStores();
+  const stores = useStores();
+  const { viewStore } = stores;
+  const timeline = getTimeline(stores);
   const jump = timeline.jumpedTo.value;
   if (jump === null || jump.run !== viewStore.panels.value.run) return null;
   return (
@@ -115,7 +120,9 @@ const maxListedEvents = 30;
 
 /** Lists the latest events of the run as sentences, newest first. After a jump, the list starts at that event. */
 function EventList() {
-  const { cluster, viewStore, roster, timeline } = useStores();
+  const stores = useStores();
+  const { cluster, viewStore, roster } = stores;
+  const timeline = getTimeline(stores);
   const text = eventLogText.value;
   const { events } = getRunProtocolText(cluster);
   const view = viewStore.panels.value;

@@ -12,6 +12,7 @@ import {
 import { rootFontPx } from '../../ui/font.js';
 import { getDisplayedRun, getQuorumConfig, getRunProtocolText } from '../run-protocol.js';
 import { type Stores, useStores } from '../stores/index.js';
+import { getTimeline } from '../stores/timeline.js';
 import { narrationText } from './text.js';
 import './timeline.css';
 import { eventText } from '../../protocols/common/text.js';
@@ -29,7 +30,8 @@ function countLabels(): number {
 /** A timeline of the run's events, on which the user can go back to any time. */
 export function Timeline() {
   const stores = useStores();
-  const { viewStore, timeline } = stores;
+  const { viewStore } = stores;
+  const timeline = getTimeline(stores);
   const text = narrationText.value;
   const { narration } = viewStore.timelineView.value;
   const { events: timelineEvents } = narration;

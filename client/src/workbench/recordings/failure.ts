@@ -1,5 +1,6 @@
 import { localToClusterTime } from '../../cluster/state/view-state/clock.js';
 import type { Stores } from '../stores/index.js';
+import { getTimeline } from '../stores/timeline.js';
 import type { ViewStore } from '../stores/view-store.js';
 
 /** The span of cluster time that a slow-motion replay covers. It is enough for an election or a commit. */
@@ -7,11 +8,9 @@ const replaySpanMs = 300;
 const replayDurationMs = 12_000;
 
 /** Shows the time of the recorded failure with the events that led to it, or else the end of the run. */
-export function showFailure({
-  viewStore,
-  navigation,
-  timeline,
-}: Stores<'viewStore' | 'navigation' | 'timeline'>): void {
+export function showFailure(stores: Stores): void {
+  const { viewStore, navigation } = stores;
+  const timeline = getTimeline(stores);
   const failureMs = findFailureTime(viewStore);
   timeline.showTime(failureMs ?? viewStore.liveMs());
   if (failureMs !== null) navigation.panel.value = 'messages';

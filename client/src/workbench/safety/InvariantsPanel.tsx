@@ -12,6 +12,7 @@ import { markUpNodeName } from '../../ui/text/sentence.js';
 import { Slot } from '../feature.js';
 import { getRunProtocol, getRunProtocolText } from '../run-protocol.js';
 import { type Stores, useCluster, useStores } from '../stores/index.js';
+import { getTimeline } from '../stores/timeline.js';
 import { describeFirstConflict } from './describe-violation.js';
 import { getDisplayedSafetyReport } from './displayed-safety.js';
 import { safetyText } from './text.js';
@@ -231,11 +232,9 @@ function Reasons({ invariant }: { readonly invariant: InvariantVerdict }) {
 }
 
 /** Shows the messages and events that led up to a reported event. */
-function jump(
-  { viewStore, navigation, timeline }: Stores<'viewStore' | 'navigation' | 'timeline'>,
-  event: TraceViolation['sides'][number]['event'],
-  description: string,
-): void {
+function jump(stores: Stores, event: TraceViolation['sides'][number]['event'], description: string): void {
+  const { viewStore, navigation } = stores;
+  const timeline = getTimeline(stores);
   const { clock, run } = viewStore.panels.peek();
   if (run === null) return;
   const atMs = localToClusterTime(clock, eventToLocalTime(clock, event.node, event.wallMs));

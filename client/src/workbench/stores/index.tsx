@@ -8,7 +8,6 @@ import type { RoomConnection } from './connection.js';
 import { NavigationStore } from './navigation.js';
 import { Roster } from './roster.js';
 import { SelectionStore } from './selection.js';
-import { TimelineStore } from './timeline.js';
 import { loadedReducers, type TraceReducers, ViewStore } from './view-store.js';
 
 type AllStores = {
@@ -22,7 +21,6 @@ type AllStores = {
   readonly commands: CommandStore;
   readonly navigation: NavigationStore;
   readonly selection: SelectionStore;
-  readonly timeline: TimelineStore;
 };
 
 /**
@@ -41,8 +39,7 @@ export function createStores(
   const commands = new CommandStore(cluster, room, viewStore, roster);
   const navigation = new NavigationStore(cluster, room);
   const selection = new SelectionStore(cluster, room);
-  const timeline = new TimelineStore(cluster, room, viewStore, commands);
-  return { cluster, room, connection, viewStore, roster, commands, navigation, selection, timeline };
+  return { cluster, room, connection, viewStore, roster, commands, navigation, selection };
 }
 
 const StoresContext = createContext<Stores | null>(null);

@@ -15,6 +15,7 @@ import {
 } from '../../cluster/state/timeline/timeline-position.js';
 import type { RoomSignals } from '../../room/index.js';
 import type { CommandStore } from './commands.js';
+import type { Stores } from './index.js';
 import { getCurrentGroup, isTeacher } from './room.js';
 import type { ViewStore } from './view-store.js';
 
@@ -26,11 +27,20 @@ export type TraceJump = {
   readonly description: string;
 };
 
+const timelines = new WeakMap<ViewStore, TimelineStore>();
+
+/** Returns the timeline of a view store. The first call creates it, because joining a room does not need it. */
+export function getTimeline({ cluster, room, viewStore, commands }: Stores): TimelineStore {
+  const timeline = timelines.get(viewStore) ?? new TimelineStore(cluster, room, viewStore, commands);
+  timelines.set(viewStore, timeline);
+  return timeline;
+}
+
 /**
  * Moves the view along the run's timeline. Only a teacher's projector views follow. The run is paused meanwhile
  * in the playground and for a whole class, but never for a group or by a student.
  */
-export class TimelineStore {
+class TimelineStore {
   /** The trace event that the user has jumped to, or null while the panels are live. */
   readonly jumpedTo: Signal<TraceJump | null> = signal(null);
   readonly #cluster: Cluster;

@@ -1,6 +1,5 @@
 import type { InstanceName, NodeId } from './ids.js';
 import type { Process } from './process.js';
-import { assert } from './util/assert.js';
 
 /** Name of a protocol's main process on each node, which orders commands and applies them to the store. */
 export const serverInstanceName: InstanceName = 'server';
@@ -40,12 +39,6 @@ export type ProcessPlacement = {
   readonly [name: InstanceName]: Pick<ProtocolInstance<unknown, unknown, unknown>, 'runsAt'>;
 };
 
-/** Converts a failure detector's output to a `suspect` or `trust` event. */
-export function toSuspicionEvent(output: unknown): SuspicionChange {
-  assert(isSuspicion(output), 'a failure detector outputs only suspect or trust indications');
-  return { type: output.type, node: output.node };
-}
-
 /**
  * Returns the names of the protocol's processes that a node must run, depending on whether the node is a
  * server.
@@ -55,9 +48,4 @@ export function getProcessNamesForNode(
   isServer: boolean,
 ): InstanceName[] {
   return Object.keys(instances).filter((name) => isServer || instances[name]?.runsAt === 'all');
-}
-
-function isSuspicion(output: unknown): output is SuspicionChange {
-  if (typeof output !== 'object' || output === null || !('type' in output && 'node' in output)) return false;
-  return (output.type === 'suspect' || output.type === 'trust') && typeof output.node === 'string';
 }

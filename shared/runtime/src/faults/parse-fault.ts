@@ -3,7 +3,9 @@ import type { ByzantineFault } from './byzantine.js';
 import { byzantineFaultSchema } from './byzantine.js';
 import type { Fault } from './faults.js';
 import { faultSchema, maxDelayMs } from './faults.js';
-import { byzantineStrategies } from './strategies.js';
+import type { RunnableProtocol } from './message-mutator.js';
+import type { AdversarySpec, SimulatorStrategy } from './strategies.js';
+import { byzantineStrategies, getSupportedStrategies, simulatorStrategies } from './strategies.js';
 
 /** Thrown for an invalid fault. The message names the invalid field and describes the expected form. */
 export class FaultError extends Error {
@@ -29,4 +31,19 @@ export function parseByzantineFault(given: unknown): ByzantineFault {
   throw new FaultError(
     `${v.getDotPath(issue) ?? 'The fault'} is invalid. Give {kind: 'byzantine', node, strategy, plan?}, strategy one of: ${byzantineStrategies.join(', ')}.`,
   );
+}
+
+/** Throws a `RangeError` if the protocol does not support one of the behaviours. */
+export function requireSupportedBehaviours(
+  protocol: RunnableProtocol,
+  behaviours: AdversarySpec['strategies'],
+): void {
+  const { name, mutator } = protocol;
+  const supported: readonly SimulatorStrategy[] =
+    mutator?.corrupt === undefined ? getSupportedStrategies(protocol) : simulatorStrategies;
+  const unsupported = behaviours.find((each) =>
+    each === 'manual' ? mutator?.manual === undefined : !supported.includes(each),
+  );
+  if (unsupported !== undefined)
+    throw new RangeError(`${name} does not support the Byzantine behaviour ${unsupported}`);
 }

@@ -1,6 +1,5 @@
 import type { AnyProtocol } from '@quorate/protocols/core';
 import type { ManualPlay } from './manual-play.js';
-import type { RunnableProtocol } from './message-mutator.js';
 
 /** The names of the automatic Byzantine strategies, as used in the API and in the UI. */
 export const byzantineStrategies = ['equivocating', 'forge-votes', 'silent', 'colluding'] as const;
@@ -31,21 +30,6 @@ export function getSupportedStrategies(
   return byzantineStrategies.filter(
     (strategy) => strategy === 'silent' || protocol?.byzantineStrategies?.includes(strategy),
   );
-}
-
-/** Throws a `RangeError` if the protocol does not support one of the behaviours. */
-export function requireSupportedBehaviours(
-  protocol: RunnableProtocol,
-  behaviours: AdversarySpec['strategies'],
-): void {
-  const { name, mutator } = protocol;
-  const supported: readonly SimulatorStrategy[] =
-    mutator?.corrupt === undefined ? getSupportedStrategies(protocol) : simulatorStrategies;
-  const unsupported = behaviours.find((each) =>
-    each === 'manual' ? mutator?.manual === undefined : !supported.includes(each),
-  );
-  if (unsupported !== undefined)
-    throw new RangeError(`${name} does not support the Byzantine behaviour ${unsupported}`);
 }
 
 /**

@@ -7,6 +7,7 @@ import { ActionButton } from '../../../workbench/actions/action.js';
 import { isShowingNow, replaySlowly } from '../../../workbench/actions/run-actions.js';
 import { ClusterView } from '../../../workbench/ClusterView.js';
 import { useStores } from '../../../workbench/stores/index.js';
+import { getTimeline } from '../../../workbench/stores/timeline.js';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
 import { findOutcome } from '../progress.js';
 import { labsText } from '../text.js';
@@ -28,7 +29,7 @@ export function Result({ view }: LabViewProps) {
   const { isSolved, verdict } = outcome;
   const isLive = round.Result === undefined && !view.isProjector;
   const showResult = (): void => {
-    stores.timeline.goToNow();
+    getTimeline(stores).goToNow();
     setExperimenting(false);
   };
   if (isLive && (isExperimenting || !isShowingNow(stores)))

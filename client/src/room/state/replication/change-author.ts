@@ -11,18 +11,13 @@ import {
 import type { DocumentChange } from '../changes/changes.js';
 import { createPermissionDeniedError, isController } from '../changes/permissions.js';
 import { countChangesBySigner } from '../document/document.js';
+import type { GroupKey } from '../document/group-document.js';
 import { signRoomDocument } from '../document/sign-document.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import { catchQuorateError, type DoneCallback } from '../done-callback.js';
 import type { OwnChange, OwnChanges } from './own-changes.js';
-import {
-  createLapsedError,
-  createUnconfirmedError,
-  type ProposalOutcome,
-  proposalTimeoutMs,
-  type Witnesses,
-} from './proposal.js';
-import type { AnyVersion, Signed, VersionHolder } from './version.js';
+import { createLapsedError, createUnconfirmedError, proposalTimeoutMs, type Witnesses } from './proposal.js';
+import type { AnyVersion, VersionHolder } from './version.js';
 
 /** Maximum number of queued changes per requesting tab. */
 const maxQueuedChanges = 64;
@@ -51,12 +46,7 @@ type Dependencies<Version extends AnyVersion> = VersionHolder<Version> & {
   readonly own: OwnChanges;
   readonly witnesses: Witnesses;
   isClosed(): boolean;
-  askWitnesses(
-    base: Version,
-    signed: Signed<Version> | null,
-    deadlineMs: number,
-    done: (outcome: ProposalOutcome) => void,
-  ): void;
+  key(): GroupKey | null;
   dateMs(): number;
   combine(version: Version): RoomDocumentVersion;
   /** Signs a version that outranks `base` and that other tabs will accept, or fails. */
@@ -173,13 +163,15 @@ export class ChangeAuthor<Version extends AnyVersion> {
 
   /** Adopts a version only after a witness has. Without one, this tab neither stores nor sends it again. */
   #propose(request: Request<Version>, attempt: Attempt<Version>, done: DoneCallback): void {
-    const { witnesses, current, compare } = this.#context;
+    const { witnesses, current, compare, key, isClosed } = this.#context;
     const { version, base } = attempt;
     request.proposed.push(attempt);
     // The page may have been suspended since the control was requested.
     const latestStartMs = isControl(request.change) ? request.atMs + proposalTimeoutMs : Infinity;
     request.deadlineMs ??= Math.min(witnesses.now(), latestStartMs) + proposalTimeoutMs;
-    this.#context.askWitnesses(base, version.signed, request.deadlineMs, (outcome) => {
+    const isOutdated = (): boolean => current() !== base || isClosed();
+    const proposal = { key: key(), base: base.digest, signed: version.signed, isOutdated };
+    witnesses.propose({ ...proposal, deadlineMs: request.deadlineMs }, (outcome) => {
       if (outcome === 'accepted' && compare(version, current() ?? base) >= 0) {
         this.hasUnsharedControl = false;
         return this.#commit(attempt, done);

@@ -16,7 +16,6 @@ import {
   createLapsedError,
   createUnconfirmedError,
   noWitnesses,
-  type ProposalOutcome,
   proposalTimeoutMs,
   type Witnesses,
 } from './proposal.js';
@@ -159,8 +158,11 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   /** Calls `done` once this tab has a witness's version. That may be a newer one than it had. */
   confirm(done: DoneCallback): void {
     const { witnesses } = this.#options;
-    if (this.#version === null || witnesses.isSoleSigner()) return done(null);
-    this.#askWitnesses(this.#version, null, witnesses.now() + proposalTimeoutMs, (outcome) =>
+    const base = this.#version;
+    if (base === null || witnesses.isSoleSigner()) return done(null);
+    const isOutdated = (): boolean => this.#version !== base || this.#isClosed;
+    const deadlineMs = witnesses.now() + proposalTimeoutMs;
+    witnesses.propose({ key: this.key, base: base.digest, signed: null, deadlineMs, isOutdated }, (outcome) =>
       done(outcome === 'unanswered' ? createUnconfirmedError() : this.#isClosed ? createLapsedError() : null),
     );
   }
@@ -215,25 +217,12 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
         ...this.#holder,
         own: this.#own,
         isClosed: () => this.#isClosed,
-        askWitnesses: (...given) => this.#askWitnesses(...given),
+        key: () => this.key,
         combine: (held) => this.combine(held),
         sign: (...given) => this.#signAcceptable(...given),
       });
       this.#author.make(intent, done);
     });
-  }
-
-  #askWitnesses(
-    base: Version,
-    signed: Signed<Version> | null,
-    deadlineMs: number,
-    done: (outcome: ProposalOutcome) => void,
-  ): void {
-    const isOutdated = (): boolean => this.#version !== base || this.#isClosed;
-    this.#options.witnesses.propose(
-      { key: this.key, base: base.digest, signed, deadlineMs, isOutdated },
-      done,
-    );
   }
 
   #signAcceptable(base: Version, next: NextVersion, done: (version: Version | QuorateError) => void): void {
