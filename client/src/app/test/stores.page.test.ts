@@ -30,6 +30,7 @@ function makeStores() {
     status,
     readStatus: () => status.peek(),
     control: { clientOf: () => ({ submit }) },
+    readNodes: () => new Map(),
     nowMs: () => 0,
     onTrace: () => () => undefined,
   };
