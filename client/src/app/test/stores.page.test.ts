@@ -27,6 +27,7 @@ function makeStores() {
   const cluster = {
     nodes: signal([fakeTabInfo('a', { self: true })]),
     faults: signal([]),
+    byzantineNodes: signal([]),
     status,
     readStatus: () => status.peek(),
     control: { clientOf: () => ({ submit }) },

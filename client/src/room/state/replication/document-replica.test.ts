@@ -52,7 +52,7 @@ function tab(signer: Signer | null, stored: RoomDocumentVersion | null): Tab {
   const toBroadcast: RoomDocumentVersion[] = [];
   const self = signer?.node ?? 'watcher'.repeat(3);
   const replica = new RoomDocumentReplica({
-    loadChanges: (done) => done(ChangeAuthor),
+    loadChanges: (done) => queueMicrotask(() => done(ChangeAuthor)),
     code: testRoomCode,
     self,
     // Sign and verify asynchronously, as a browser does, so that operations can overlap.
@@ -460,4 +460,12 @@ describe('making a document change', () => {
       { numRuns: 30 },
     );
   });
+});
+
+test('a control lapses if the replica is closed while the author’s code is loading', async () => {
+  const coHost = tab(ada, base);
+  const changing = change(coHost, slower);
+  coHost.replica.close(null);
+  await expect(changing).rejects.toMatchObject({ code: 'conflict' });
+  expect(coHost.made).toEqual([]);
 });
