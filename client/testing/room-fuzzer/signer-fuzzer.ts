@@ -58,7 +58,6 @@ class SignerFuzzer {
       else await this.#act();
       await this.sim.advanceWithPromises(nextInt(this.#random, 0, 1_000));
     }
-    if (this.#chance(0.7)) await this.#request(true);
     await this.#revoke();
     await this.#checkRevocation();
     await this.#checkActivity();
@@ -146,16 +145,17 @@ class SignerFuzzer {
   /** Makes the host remove the keys that Eve has used in the room, and lock it. Her other keys are not named. */
   async #revoke(): Promise<void> {
     const { host } = this.sim;
+    if (this.#chance(0.5)) await this.#require('lock', () => host.quorate.members.lock());
+    if (this.#chance(0.8)) await this.#request(true);
     if (this.#chance(0.3)) await this.#reloadHost();
     const { members } = host.quorate;
-    const isLockedFirst = this.#chance(0.5);
-    if (isLockedFirst) await this.#require('lock', () => members.lock());
     if (this.#role === 'co-host') await this.#require('dismiss', () => members.dismiss(this.#eve.id));
     // The host's tab removes a co-host by itself if the document reports its key as replaced.
     if (!host.room.document?.removed.includes(this.#eve.id))
       await this.#require('remove', () => members.remove(this.#eve.id));
     // A co-host can unlock the room until it is dismissed.
-    if (!isLockedFirst || this.#role !== 'student') await this.#require('lock', () => members.lock());
+    if (this.#role !== 'student' || !host.quorate.room().locked)
+      await this.#require('lock', () => members.lock());
     const { id } = this.#secondTab;
     if (host.room.admitted.listIds().includes(id)) await this.#require('remove', () => members.remove(id));
   }

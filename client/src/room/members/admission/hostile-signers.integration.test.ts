@@ -68,9 +68,6 @@ describe('a proposal that a student has kept', () => {
     };
     const expectRevocation = async ({ quorate: { members } }: VirtualTab): Promise<void> => {
       await sim.waitFor(members.lock());
-      await sim.advanceWithPromises(1_000);
-      hostile.replayEverything();
-      await sim.advanceWithPromises(1_000);
       await sim.waitFor(members.remove(eve.id));
       await sim.advanceWithPromises(1_000);
       hostile.replayEverything();
@@ -87,6 +84,17 @@ describe('a proposal that a student has kept', () => {
     const { teacher, withhold, expectRevocation } = await openClass(seed);
     await withhold(teacher, () => teacher.quorate.groups.stop());
     await expectRevocation(teacher);
+  });
+
+  test('cannot undo a later lock even briefly when she publishes its document', async () => {
+    const { sim, teacher, ada, hostile, withhold } = await openClass();
+    await withhold(teacher, () => teacher.quorate.groups.stop());
+    await sim.waitFor(teacher.quorate.members.lock());
+    await sim.advanceWithPromises(1_000);
+    teacher.close();
+    hostile.replayEverything();
+    await sim.advanceWithPromises(1_000);
+    expect(ada.room.document?.admission.locked).toBe(true);
   });
 
   test.each([
