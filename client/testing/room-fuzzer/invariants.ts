@@ -185,7 +185,7 @@ export function findUnconvergedState(
 /** Checks that every teacher lists every tab in the room, and that no revoked tab has a link or a place. */
 function findAdmissionMismatch(sim: SimulatedRoom, present: readonly VirtualTab[]): RoomViolation | null {
   for (const { name, room } of present) {
-    const listed = room.admitted.listIds();
+    const listed = room.admitted.list().map(({ nodeId }) => nodeId);
     const unseen = room.isSigner ? present.find(({ id }) => !listed.includes(id)) : undefined;
     if (unseen !== undefined)
       return { invariant: 'roster-converges', reason: `${name} does not list the member ${unseen.name}` };

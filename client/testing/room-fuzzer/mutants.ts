@@ -419,8 +419,8 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/state/changes/admission-changes',
-        find: 'startEpoch({ ...admission, listed: [] }, change.admitted, removed)',
-        replace: 'startEpoch(admission, change.admitted, removed)',
+        find: 'startEpoch(document, []), listed: without(change.admitted, removed),',
+        replace: 'startEpoch(document, change.admitted),',
       },
     ],
     maxSeeds: 500,

@@ -30,7 +30,7 @@ export function createMembersApi(preconditions: RoomApiPreconditions): Omit<Memb
       change({
         kind: 'dismiss',
         node: requireMember(node),
-        admitted: requireSigner().admitted.listKnownIds(),
+        admitted: requireSigner().admitted.listIds(),
       }),
     rename: async (node, given) => {
       const name = checkDisplayName(given);
@@ -45,11 +45,14 @@ export function createMembersApi(preconditions: RoomApiPreconditions): Omit<Memb
         // The student may have changed keys since the teacher selected them.
         .map((node) => (document?.removed.includes(node) ? getCurrentKey(document, node) : node))
         .map(requireMember);
-      if (!nodes.some((node) => admission.policy.coHostList.coHosts.includes(node)))
-        return change({ kind: 'remove', nodes, admitted: admitted.listIds() });
       // A co-host could have recorded a second key as someone else's spare, which no list of members shows.
-      const all = [...new Set([...listIdleSpares(room), ...nodes])].slice(-signalingLimits.maxMembers);
-      await change({ kind: 'remove', nodes: all, admitted: admitted.listKnownIds() });
+      const hasCoHost = nodes.some((node) => admission.policy.coHostList.coHosts.includes(node));
+      const all = [...new Set([...(hasCoHost ? listIdleSpares(room) : []), ...nodes])];
+      await change({
+        kind: 'remove',
+        nodes: all.slice(-signalingLimits.maxMembers),
+        admitted: admitted.listIds(),
+      });
     },
     admit: async (node) => {
       if (

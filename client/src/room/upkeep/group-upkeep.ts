@@ -88,7 +88,7 @@ function revokeReplacedCoHost({ roomVersion, self, isActingHost, admitted }: Roo
     const dismissal = { kind: 'dismiss', node } as const;
     if (coHostList.coHosts.includes(node)) {
       if (checkDocumentChangePermission(roomVersion, self, dismissal) === null)
-        return { ...dismissal, admitted: admitted.listKnownIds() };
+        return { ...dismissal, admitted: admitted.listIds() };
     } else if (document.admission.formerCoHosts.includes(node) && !document.removed.includes(node))
       return { kind: 'remove', nodes: [node], admitted: admitted.listIds() };
   }

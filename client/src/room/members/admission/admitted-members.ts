@@ -63,14 +63,9 @@ export class AdmittedMembers {
     return [...byId.values()].sort((a, b) => a.admittedMs - b.admittedMs);
   }
 
-  /** Returns the members whose tickets a new epoch keeps valid. If there are too many, the known ones come first. */
-  listIds(): NodeId[] {
-    return toIds([...this.#listKnown(), ...this.list()]);
-  }
-
   /** Returns the members that this tab knows of without the room document, in which a co-host can name any key. */
-  listKnownIds(): NodeId[] {
-    return toIds(this.#listKnown());
+  listIds(): NodeId[] {
+    return [...new Set(this.#listKnown().map(({ nodeId }) => nodeId))].slice(0, signalingLimits.maxMembers);
   }
 
   #listKnown(): StoredMembers {
@@ -94,10 +89,6 @@ export class AdmittedMembers {
       (epoch >= policy.admission.epoch || isListed(policy, nodeId))
     );
   }
-}
-
-function toIds(members: readonly Member[]): NodeId[] {
-  return [...new Set(members.map(({ nodeId }) => nodeId))].slice(0, signalingLimits.maxMembers);
 }
 
 /** An applicant asks every second. One that has not asked for this many real ms has left. */

@@ -264,6 +264,19 @@ describe('the founder removes a friend and continues after that friend has', () 
   });
 });
 
+test('a co-host’s lock that is repeated after a dismissal does not list the dismissed one’s keys again', async () => {
+  const sim = createSimulatedRoom(3, 1, { isFast: true });
+  const [ada, eve] = [sim.tab(1), sim.tab(2)];
+  for (const { id } of [ada, eve]) await sim.waitFor(sim.host.quorate.members.appoint(id));
+  sim.advance(1_000);
+  publish(eve, forge(eve, ({ admission }) => ({ admission: { ...admission, listed: inventIds(1) } })).signed);
+  sim.advance(1_000);
+  await sim.waitFor(Promise.all([sim.host.quorate.members.dismiss(eve.id), ada.quorate.members.lock()]));
+  sim.advance(1_000);
+  expect(sim.server.policy?.admission.locked).toBe(true);
+  expect(sim.server.policy?.admission.listed).toHaveLength(3);
+});
+
 test('a teacher’s co-host cannot make the host appoint its tablemates', async () => {
   const sim = createSimulatedRoom(3, 1, { isFast: true });
   const eve = sim.tab(1);

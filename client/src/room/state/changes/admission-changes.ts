@@ -15,9 +15,7 @@ const { maxMembers, maxCoHosts, maxFormerCoHosts } = signalingLimits;
 
 /** The changes to the admission rules. */
 export const admissionReducers = {
-  lock: ({ admission, removed }, { admitted }) => ({
-    admission: { ...startEpoch(admission, admitted, removed), locked: true },
-  }),
+  lock: (document, { admitted }) => ({ admission: { ...startEpoch(document, admitted), locked: true } }),
   unlock: ({ admission }) => ({ admission: { ...admission, locked: false } }),
   remove(document, change, context) {
     const { nodes, admitted } = change;
@@ -91,7 +89,7 @@ function dismiss(document: RoomDocument, change: Dismissal, context: ChangeConte
     -maxFormerCoHosts,
   );
   return {
-    admission: { ...startEpoch({ ...admission, listed: [] }, change.admitted, removed), formerCoHosts },
+    admission: { ...startEpoch(document, []), listed: without(change.admitted, removed), formerCoHosts },
     groupWork: work && {
       ...revokeSeats(work, unknown),
       includesHost: work.includesHost && isListExtensible(context.version),
@@ -135,13 +133,14 @@ export function unlistIdleSpares(document: RoomDocument, coHosts: readonly NodeI
   return { ...document, admission: { ...admission, listed: without(admission.listed, idle) } };
 }
 
-/** Returns rules under which all existing tickets expire, except those of the listed members and of `admitted`. */
+/** Returns rules under which all existing tickets expire, except those of `admitted` and of the members that the document names. */
 function startEpoch(
-  rules: AdmissionRules,
+  { admission: rules, removed, groupWork }: RoomDocument,
   admitted: readonly NodeId[],
-  removed: readonly NodeId[],
 ): AdmissionRules {
-  const listed = without(union(admitted, rules.listed), removed).slice(0, maxMembers);
+  // In a locked room, a seat does not show that its tab has a valid ticket.
+  const seated = rules.locked ? [] : (groupWork?.groups.flatMap(({ members }) => members) ?? []);
+  const listed = without(union(admitted, [...rules.listed, ...seated]), removed).slice(0, maxMembers);
   return { ...rules, epoch: nextCounterValue(rules.epoch), listed };
 }
 
@@ -167,7 +166,7 @@ export function removeMembers(
     groupWork,
     removed: without(removed, forgotten),
     spares: document.spares.filter(({ node }) => !forgotten.includes(node)),
-    admission: startEpoch(admission, admitted, removed),
+    admission: startEpoch({ ...document, removed }, admitted),
   };
 }
 
