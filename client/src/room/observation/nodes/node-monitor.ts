@@ -12,6 +12,7 @@ import {
   emptyNodeTable,
   isServerState,
   type NodeInput,
+  type NodeKnowledge,
   type NodeTable,
   reduceNodes,
 } from './node-table.js';
@@ -30,7 +31,7 @@ export type NodeMonitorDependencies = RoomServices & {
 /** Feeds a room's summaries, traces and presence, and this page's waking, into the table of the run in view. */
 export class NodeMonitor {
   readonly #changed = new Listeners<[]>();
-  /** Subscribes to changes of the table. One that a trace event or presence causes is announced within a second. */
+  /** Subscribes to new summaries and changes of kind. A change that a trace event or presence causes is announced within a second. */
   readonly onChange = this.#changed.add;
   readonly #context: NodeMonitorDependencies;
   #table: NodeTable = emptyNodeTable;
@@ -107,9 +108,11 @@ export class NodeMonitor {
   }
 
   #announce(): void {
-    if (this.#table === this.#announced) return;
+    const before = this.#announced;
     this.#announced = this.#table;
-    this.#changed.emit();
+    const isNews = ([node, { kind, summary }]: [NodeId, NodeKnowledge]): boolean =>
+      kind !== before.get(node)?.kind || summary !== before.get(node)?.summary;
+    if ([...this.#table].some(isNews)) this.#changed.emit();
   }
 
   #scheduleTick(): void {
