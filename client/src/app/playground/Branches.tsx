@@ -14,7 +14,8 @@ import {
   outOfOrderDisabledReason,
   stepMessage,
 } from '../../workbench/inspector/actions.js';
-import { type PlaygroundState, useFocusAfterRemount, usePlayground } from './context.js';
+import { type PlaygroundState, usePlayground } from './context.js';
+import { useFocusAfterRemount } from './use-focus-after-remount.js';
 
 /** Number of recent user actions that the menu lists. Choosing one replays the simulation without it. */
 const maxListedActions = 12;

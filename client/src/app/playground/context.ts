@@ -1,6 +1,6 @@
 import type { ReadonlySignal } from '@preact/signals';
-import { createContext, type RefObject } from 'preact';
-import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
+import { createContext } from 'preact';
+import { useContext } from 'preact/hooks';
 import type { RouteParams } from '../../ui/platform/routes.js';
 import type { Stores } from '../../workbench/stores/index.js';
 
@@ -27,14 +27,4 @@ export const PlaygroundContext = createContext<PlaygroundState | null>(null);
 /** Returns the playground's state, or null on any other page. */
 export function usePlayground(): PlaygroundState | null {
   return useContext(PlaygroundContext);
-}
-
-/** Returns a ref for the element that takes the focus when the playground shows another cluster. */
-export function useFocusAfterRemount<Target extends HTMLElement>(): RefObject<Target | null> {
-  const playground = usePlayground();
-  const ref = useRef<Target>(null);
-  useLayoutEffect(() => {
-    if (playground?.claimFocus() === true) ref.current?.focus({ preventScroll: true });
-  }, [playground]);
-  return ref;
 }

@@ -7,6 +7,7 @@ export * from './instances.js';
 export * from './invariants.js';
 export * from './messages.js';
 export * from './observation.js';
+export * from './observation-helpers.js';
 export * from './process.js';
 export * from './protocol.js';
 export * from './quorum.js';
