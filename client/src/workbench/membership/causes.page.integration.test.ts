@@ -8,7 +8,7 @@ import { createLinkCutFaults } from '../../cluster/state/faults/partition-faults
 import { joinSentences, stripMarkup } from '../../ui/text/sentence.js';
 import { performAction } from '../actions/action.js';
 import { features } from '../feature.js';
-import { switchProtocol } from '../frame/ProtocolMenu.js';
+import { hasSharedWork, switchProtocol } from '../frame/ProtocolMenu.js';
 import { chooseHeadline } from '../headline/choose-headline.js';
 import { getClusterMembers } from '../members.js';
 import { getChosenOptions } from '../setup/run-choices.js';
@@ -105,6 +105,15 @@ test('a value that waits for the first leader survives two arrivals in a row', a
   await room.waitFor(quorate.speed.set(1 / 4));
   await pass(8_000);
   expect(await room.waitFor(quorate.submit({ op: 'get', path: '/lunch' }))).toMatchObject({ value: 'tea' });
+});
+
+test('the entries of an arrival are not work that a new run would erase', async () => {
+  const { room, stores, pass } = await openTable(3, true, 1);
+  await room.waitFor(room.host.quorate.groups.restart());
+  room.latecomers[0]?.open();
+  await pass(12_000);
+  expect(stores.cluster.status.value.voters).toHaveLength(4);
+  expect(hasSharedWork(stores)).toBe(false);
 });
 
 test('narrates a partition between friends who have replaced the spares', async () => {
