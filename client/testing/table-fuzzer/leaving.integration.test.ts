@@ -235,16 +235,17 @@ describe.each([1, 1 / 10])('at speed %d, a removed node that returns keeps the l
   });
 });
 
-test('at the usual speed, a node that was removed while it had no Wi-Fi keeps the leader', async () => {
-  const { room, ada, bo, expectVoters } = await openUsedTable(4);
+test('a removed node keeps the leader if its page noticed the loss of its Wi-Fi before its election timeout', async () => {
+  const { room, ada, di, expectVoters } = await openUsedTable(4);
   await room.waitFor(ada.quorate.speed.set(1 / 40));
   room.advance(3_000);
   const before = readLeadership(ada);
-  room.disconnect(bo, 60_000);
+  // A link counts as silent after about four seconds, and the last follower's timeout is longer.
+  room.disconnect(di, 60_000);
   room.advance(25_000);
-  await room.waitFor(ada.quorate.groups.continueWithout(bo.id));
+  await room.waitFor(ada.quorate.groups.continueWithout(di.id));
   room.advance(35_000);
-  expect(ada.room.run?.retired).toEqual([bo.id]);
+  expect(ada.room.run?.retired).toEqual([di.id]);
   expectVoters('Ada', 'Bo', 'Cy', 'Di');
   expect(readLeadership(ada)).toEqual(before);
 });
