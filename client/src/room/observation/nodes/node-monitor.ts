@@ -43,6 +43,8 @@ export class NodeMonitor {
   #wokeAtMs: number;
   #awakeAtMs: number;
   #runAtMs = 0;
+  /** Until when a page that has woken up may still be processing buffered summaries, including forwarded ones. */
+  #backlogUntilMs = Number.NEGATIVE_INFINITY;
   /**
    * The peers whose links have had no round trip since the page woke up. What a waking page receives first was
    * buffered, and its sender may have fallen asleep since.
@@ -144,6 +146,7 @@ export class NodeMonitor {
     this.#run = run;
     if (nowMs - this.#awakeAtMs > tickMs.every + tickMs.suspended) {
       [this.#wokeAtMs, this.#unconfirmed] = [nowMs, new Set(reachability.peers)];
+      this.#backlogUntilMs = nowMs + tickMs.every;
       this.#isPresenceStale = true;
       for (const node of this.#listVoters()) this.#apply({ type: 'woke', node, isSelf: node === self });
     }
@@ -169,7 +172,7 @@ export class NodeMonitor {
   }
 
   #findContact(node: NodeId): Contact {
-    const { scheduler, document, presence, reachability, trace } = this.#context;
+    const { self, scheduler, document, presence, reachability, trace } = this.#context;
     const [tab, known, nowMs] = [presence.getTab(node), this.#table.get(node), scheduler.now()];
     if (this.#distrusted.includes(node) || tab?.presence === 'left') return 'left';
     if (document.isRemoved(node)) return 'crashed';
@@ -187,9 +190,9 @@ export class NodeMonitor {
     if (isTabResponding(tab) && !isUnlinked) {
       // A voter stops only when its run ends, of which this page has yet to learn.
       const hasStopped = known?.ending?.kind === 'stopped' && !this.#run?.retired.includes(node);
-      return hasStopped || (this.#unconfirmed.has(node) && reachability.responds(node))
-        ? 'unconfirmed'
-        : 'responding';
+      const isBuffered =
+        nowMs < this.#backlogUntilMs || (this.#unconfirmed.has(node) && reachability.responds(node));
+      return hasStopped || (isBuffered && node !== self) ? 'unconfirmed' : 'responding';
     }
     const limitMs = maxWaitMs[reachability.server === 'online' ? 'presence' : 'report'];
     if (nowMs - this.#wokeAtMs < limitMs) return 'unconfirmed';

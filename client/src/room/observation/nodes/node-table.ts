@@ -38,7 +38,7 @@ type Facts = {
 };
 
 /** A change that this page has witnessed. A node that is `back` has kept its memory. */
-export type NodeChange = {
+type NodeChange = {
   readonly kind: 'silent' | 'crashed' | 'gone' | 'back' | 'restarted';
   readonly atMs: number;
 };

@@ -11,7 +11,7 @@ import { findLeader } from './leader.js';
 import type { NodeTable } from './node-table.js';
 
 /** The part of the `quorate.status()` result that is derived from the states that nodes report. */
-export type ObservedStatus = Pick<
+type ObservedStatus = Pick<
   ClusterStatus,
   'role' | 'epoch' | 'leader' | 'lastIndex' | 'commitIndex' | 'appliedIndex' | 'digest'
 >;
