@@ -47,6 +47,8 @@ export class HostileSigner {
   readonly versions: RoomDocumentVersion[] = [];
   /** Whether it keeps the proposals that it receives instead of replying. */
   isWithholding = false;
+  /** The number of proposals to which it has not replied. */
+  withheld = 0;
   readonly #sim: SimulatedRoom;
   readonly #tab: VirtualTab;
   readonly #random: RandomState;
@@ -106,6 +108,7 @@ export class HostileSigner {
     if (message !== null) this.#frames.push(frame);
     if (message?.type !== 'proposal' || message.content.key !== null) return true;
     if (message.content.signed) this.#keep(decodeDocumentVersion(message.content.signed, simulatedRoomCode));
+    this.withheld += Number(this.isWithholding);
     return !this.isWithholding;
   }
 

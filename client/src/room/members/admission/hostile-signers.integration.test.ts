@@ -54,7 +54,7 @@ describe('a proposal that a student has kept', () => {
     /** Makes a request while Eve, who does not reply, is the only witness awake. */
     const withhold = async (author: VirtualTab, request: () => Promise<void>): Promise<void> => {
       const asleep = sim.openTabs.filter((tab) => tab !== author && tab !== eve);
-      const kept = hostile.versions.length;
+      const kept = hostile.withheld;
       hostile.isWithholding = true;
       for (const tab of asleep) tab.setHidden(true);
       sim.advance(200);
@@ -64,7 +64,7 @@ describe('a proposal that a student has kept', () => {
       for (const tab of asleep) tab.thaw();
       for (const tab of asleep) tab.setHidden(false);
       await sim.advanceWithPromises(5_000);
-      expect(hostile.versions.length).toBeGreaterThan(kept);
+      expect(hostile.withheld).toBeGreaterThan(kept);
     };
     const expectRevocation = async ({ quorate: { members } }: VirtualTab): Promise<void> => {
       await sim.waitFor(members.lock());
@@ -122,6 +122,14 @@ describe('a proposal that a student has kept', () => {
     teacher.open();
     await sim.advanceWithPromises(3_000);
     await expectRevocation(teacher);
+  });
+
+  test('of an appointment cannot undo a co-host’s lock and removal', async () => {
+    const { sim, teacher, ada, eve, withhold, expectRevocation } = await openClass();
+    await sim.waitFor(teacher.quorate.members.appoint(ada.id));
+    await withhold(teacher, () => teacher.quorate.members.appoint(eve.id));
+    expect(teacher.version?.coHostList.coHosts).toEqual([ada.id]);
+    await expectRevocation(ada);
   });
 });
 

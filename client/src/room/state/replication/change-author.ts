@@ -165,14 +165,20 @@ export class ChangeAuthor<Version extends AnyVersion> {
   #propose(request: Request<Version>, attempt: Attempt<Version>, done: DoneCallback): void {
     const { witnesses, current, compare, key, isClosed } = this.#context;
     const { version, base } = attempt;
-    request.proposed.push(attempt);
+    // A kept proposal with a new co-host list would outrank a co-host's later lock, so its witness only confirms `base`.
+    const isSent = request.change.kind !== 'appoint';
+    if (isSent) request.proposed.push(attempt);
     // The page may have been suspended since the control was requested.
     const latestStartMs = isControl(request.change) ? request.atMs + proposalTimeoutMs : Infinity;
     request.deadlineMs ??= Math.min(witnesses.now(), latestStartMs) + proposalTimeoutMs;
     const isOutdated = (): boolean => current() !== base || isClosed();
-    const proposal = { key: key(), base: base.digest, signed: version.signed, isOutdated };
-    witnesses.propose({ ...proposal, deadlineMs: request.deadlineMs }, (outcome) => {
-      if (outcome === 'accepted' && compare(version, current() ?? base) >= 0) {
+    const { deadlineMs } = request;
+    const signed = isSent ? version.signed : null;
+    witnesses.propose({ key: key(), base: base.digest, signed, isOutdated, deadlineMs }, (outcome) => {
+      const isCurrent = isSent
+        ? compare(version, current() ?? base) >= 0
+        : !isOutdated() && witnesses.now() < deadlineMs;
+      if (outcome === 'accepted' && isCurrent) {
         this.hasUnsharedControl = false;
         return this.#commit(attempt, done);
       }
