@@ -298,3 +298,40 @@ test('a teacher’s co-host cannot make the host appoint its tablemates', async 
   await sim.advanceWithPromises(3_000);
   expect(sim.host.version?.coHostList.coHosts).toEqual([]);
 });
+
+describe('the host dismisses a co-host who', () => {
+  async function openClass(tabs = 4) {
+    const sim = createSimulatedRoom(tabs, 1, { isFast: true });
+    const [eve, ada, jun] = [sim.tab(1), sim.tab(2), sim.tab(3)];
+    for (const { id } of [eve, ada]) await sim.waitFor(sim.host.quorate.members.appoint(id));
+    sim.advance(1_000);
+    const revoke = async (): Promise<void> => {
+      await sim.waitFor(sim.host.quorate.members.dismiss(eve.id));
+      await sim.waitFor(sim.host.quorate.members.remove(eve.id));
+      await sim.advanceWithPromises(1_000);
+    };
+    return { sim, eve, ada, jun, revoke };
+  }
+
+  test('publishes versions faster than the host can sign one', async () => {
+    const { sim, eve } = await openClass(10);
+    let version = eve.version?.document.version ?? expect.unreachable();
+    const flood = (): void => {
+      // The host verifies one version at a time for each of her tabs.
+      for (const { mesh } of [eve, ...sim.tabs.slice(4)]) {
+        version += 1;
+        const document = forge(eve, () => ({ version })).signed;
+        mesh.send(
+          sim.host.id,
+          'control',
+          encodeControlMessage({ type: 'sync', document, tabs: [], wantsReply: false }),
+        );
+      }
+      if (sim.host.version?.coHostList.coHosts.includes(eve.id)) sim.clock.after(2, flood);
+    };
+    flood();
+    sim.advance(20);
+    await sim.waitFor(sim.host.quorate.members.dismiss(eve.id), 1_000);
+    expect(sim.server.policy?.coHostList.coHosts).not.toContain(eve.id);
+  });
+});

@@ -3,6 +3,7 @@ import { QuorateError } from '../../../api/error.js';
 import { FairTaskQueue } from '../../../net/index.js';
 import { type AppliedChange, applyDocumentChange } from '../changes/apply-change.js';
 import {
+  changesAdmission,
   checkDocumentChangePermission,
   getPrecondition,
   isControl,
@@ -130,7 +131,7 @@ export class ChangeAuthor<Version extends AnyVersion> {
       isWitnessed,
     };
     sign(base, next, (version) => {
-      if (current() !== base) return this.#attempt(request, done);
+      if (current() !== base && !this.#overrules(request, version)) return this.#attempt(request, done);
       if (version instanceof QuorateError) return done(version);
       const precondition = getPrecondition(whole.document, change);
       const attempt = { version, base, own: { number, change, by, precondition, isAutomatic, atMs } };
@@ -138,6 +139,16 @@ export class ChangeAuthor<Version extends AnyVersion> {
       if (isControl(change) && !isAutomatic) this.hasUnsharedControl = true;
       this.#commit(attempt, done);
     });
+  }
+
+  /**
+   * Returns whether a change takes effect although other versions have arrived while it was signed. A co-host could
+   * otherwise prevent its dismissal by publishing versions continuously.
+   */
+  #overrules({ change, attemptsLeft }: Request<Version>, version: Version | QuorateError): boolean {
+    const { current, compare } = this.#context;
+    if (attemptsLeft > 0 || !changesAdmission(change) || version instanceof QuorateError) return false;
+    return compare(version, current() ?? version) > 0;
   }
 
   #apply(whole: RoomDocumentVersion, request: Request<Version>): AppliedChange | QuorateError {
