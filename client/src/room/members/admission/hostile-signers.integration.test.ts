@@ -334,4 +334,37 @@ describe('the host dismisses a co-host who', () => {
     await sim.waitFor(sim.host.quorate.members.dismiss(eve.id), 1_000);
     expect(sim.server.policy?.coHostList.coHosts).not.toContain(eve.id);
   });
+
+  test.each([maxCounter, maxCounter - 1, maxCounter / 2])(
+    'has raised the counts of changes to %i, and a removal still survives a conflict',
+    async (count) => {
+      const { sim, eve, ada, jun, revoke } = await openClass();
+      const changes = [sim.host, ada].map(({ id }) => ({ by: id, count }));
+      publish(eve, forge(eve, () => ({ changes })).signed);
+      sim.advance(1_000);
+      await revoke();
+      await sim.waitFor(ada.quorate.members.unlock());
+      sim.advance(1_000);
+      await sim.waitFor(Promise.all([sim.host.quorate.members.lock(), ada.quorate.members.remove(jun.id)]));
+      sim.advance(1_000);
+      expect(sim.server.policy).toMatchObject({ admission: { locked: true }, removed: [eve.id, jun.id] });
+    },
+  );
+
+  test('has reset an absent co-host’s count of changes, and an old readmission is not repeated', async () => {
+    const { sim, eve, ada, jun, revoke } = await openClass();
+    await sim.waitFor(sim.host.quorate.members.remove(jun.id));
+    sim.advance(1_000);
+    await sim.waitFor(ada.quorate.members.readmit(jun.id));
+    sim.advance(1_000);
+    ada.close();
+    const reset: Edit = ({ changes }) => ({ changes: changes.filter(({ by }) => by !== ada.id) });
+    publish(eve, forge(eve, reset).signed);
+    sim.advance(1_000);
+    await revoke();
+    await sim.waitFor(sim.host.quorate.members.remove(jun.id));
+    ada.open();
+    await sim.advanceWithPromises(3_000);
+    expect(sim.server.policy?.removed).toEqual([eve.id, jun.id]);
+  });
 });

@@ -131,9 +131,14 @@ const changeRules: { readonly [Kind in DocumentChangeKind]: ChangeRule<Kind> } =
   admit: {
     ...admissionChange,
     who: may.signers,
-    madeAgainst: ({ removed }, { node }) => removed.includes(node),
+    // A co-host can reset a signer's counter, which must not repeat an old admission after its dismissal.
+    madeAgainst: ({ removed, admission }, { node }) => [removed.includes(node), admission.formerCoHosts],
   },
-  unlock: { ...admissionChange, who: may.signers, madeAgainst: ({ admission }) => admission.epoch },
+  unlock: {
+    ...admissionChange,
+    who: may.signers,
+    madeAgainst: ({ admission }) => [admission.epoch, admission.formerCoHosts],
+  },
   appoint: {
     ...membership,
     who: may.hostOrSeniorCoHost,

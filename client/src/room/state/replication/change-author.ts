@@ -11,7 +11,6 @@ import {
 } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
 import { createPermissionDeniedError, isController } from '../changes/permissions.js';
-import { countChangesBySigner } from '../document/document.js';
 import type { GroupKey } from '../document/group-document.js';
 import { signRoomDocument } from '../document/sign-document.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
@@ -110,9 +109,9 @@ export class ChangeAuthor<Version extends AnyVersion> {
     const base = current();
     if (base === null) return done(createPermissionDeniedError());
     // A witness's version can arrive before its reply, and the change must not be made twice.
-    const count = countChangesBySigner(base.document, self);
+    const count = own.readCount(base.document, self);
     const included = request.proposed.find(
-      (attempt) => attempt.own.number === count && count > countChangesBySigner(attempt.base.document, self),
+      (attempt) => attempt.own.number === count && count > own.readCount(attempt.base.document, self),
     );
     if (included !== undefined) return this.#commit(included, done);
     const whole = combine(base);

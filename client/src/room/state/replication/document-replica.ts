@@ -5,7 +5,6 @@ import { Listeners, type SignatureVerifier } from '../../../net/index.js';
 import { getPrecondition, isAutomaticKind, isControl } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
 import { createPermissionDeniedError, isController } from '../changes/permissions.js';
-import { countChangesBySigner } from '../document/document.js';
 import type { GroupKey } from '../document/group-document.js';
 import { createSigningError, type RoomDocumentVersion, type Signer } from '../document/signed.js';
 import type { DoneCallback } from '../done-callback.js';
@@ -250,8 +249,8 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   #takeLost(replaced: Version, winner: Version): readonly Omit<OwnChange, 'number'>[] {
     const { self } = this.#options;
     const lost = this.#own.takeLost(
-      countChangesBySigner(replaced.document, self),
-      countChangesBySigner(winner.document, self),
+      this.#own.readCount(replaced.document, self),
+      this.#own.readCount(winner.document, self),
     );
     const restoration = this.#findRestoration(replaced, winner);
     if (restoration === null) return lost;

@@ -3,9 +3,13 @@ import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { isControl } from '../changes/change-rules.js';
 import { type DocumentChange, DocumentChangeSchema } from '../changes/changes.js';
+import { countChangesBySigner, type RoomDocument } from '../document/document.js';
 
 /** Maximum number of this tab's changes that are remembered for each document. */
 export const maxOwnChanges = 64;
+
+/** The most changes that a tab can have signed and then lost from its disk. */
+const maxForgottenChanges = 2 ** 20;
 
 export const StoredChangesSchema: v.GenericSchema<unknown, StoredChanges> = v.fallback(
   v.pipe(
@@ -53,6 +57,12 @@ export class OwnChanges {
       ...rest,
       change: change === null || isControl(change) ? null : change,
     }));
+  }
+
+  /** Returns this tab's counter in a document. Another signer can write any number, so an impossible one counts as 0. */
+  readCount(document: Pick<RoomDocument, 'changes'>, self: NodeId): number {
+    const count = countChangesBySigner(document, self);
+    return count > this.#lastNumber + maxForgottenChanges ? 0 : count;
   }
 
   /**
