@@ -1,9 +1,16 @@
 import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
-import { type AdmissionRules, isHostOrCoHost, signalingLimits } from '@quorate/runtime/wire';
+import {
+  type AdmissionRules,
+  comparePolicies,
+  haveSameRules,
+  isHostOrCoHost,
+  signalingLimits,
+} from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
 import { findGroupOf } from '../../../api/seating.js';
 import { getActiveRun, pruneRuns, type RoomDocument, setSpeed } from '../document/document.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
+import { isInflated } from '../document/sign-document.js';
 import { isListExtensible, type RoomDocumentVersion } from '../document/signed.js';
 import { findSpare, listSpares } from '../document/spares.js';
 import { checkDocumentChangePermission } from './change-rules.js';
@@ -41,6 +48,20 @@ export const admissionReducers = {
   addSpare,
   dismiss,
 } satisfies Partial<Reducers>;
+
+/**
+ * Returns a version with the rules of a policy that outranks it. The server reports a policy without its document, and
+ * a change to the older document must not undo that policy's lock or removals.
+ */
+export function applyNewerRules(version: RoomDocumentVersion, newest = version.policy): RoomDocumentVersion {
+  const { document, policy } = version;
+  if (comparePolicies(newest, policy) <= 0 || haveSameRules(newest, policy)) return version;
+  // Only a hostile co-host signs such a number.
+  if (isInflated(newest.version)) return version;
+  const removed = without(newest.removed, policy.coHostList.coHosts);
+  const groupWork = document.groupWork && revokeSeats(document.groupWork, without(removed, document.removed));
+  return { ...version, document: { ...document, admission: newest.admission, removed, groupWork } };
+}
 
 type Dismissal = ChangeOf<'dismiss' | 'remove'>;
 

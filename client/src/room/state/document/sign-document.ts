@@ -89,7 +89,7 @@ export function signNextDocumentVersion(
 }
 
 /** Returns whether a counter is higher than correct tabs ever count. A co-host can sign any number. */
-function isInflated(counter: number): boolean {
+export function isInflated(counter: number): boolean {
   return counter > maxCounter / 2;
 }
 

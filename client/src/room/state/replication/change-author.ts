@@ -1,6 +1,8 @@
 import type { NodeId } from '@quorate/protocols/core';
+import type { RoomPolicy } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
 import { FairTaskQueue } from '../../../net/index.js';
+import { applyNewerRules } from '../changes/admission-changes.js';
 import { type AppliedChange, applyDocumentChange } from '../changes/apply-change.js';
 import {
   changesAdmission,
@@ -45,6 +47,7 @@ type Dependencies<Version extends AnyVersion> = VersionHolder<Version> & {
   readonly self: NodeId;
   readonly own: OwnChanges;
   readonly witnesses: Witnesses;
+  readonly admission?: { readonly policy: RoomPolicy };
   isClosed(): boolean;
   key(): GroupKey | null;
   dateMs(): number;
@@ -115,9 +118,9 @@ export class ChangeAuthor<Version extends AnyVersion> {
     );
     if (included !== undefined) return this.#commit(included, done);
     const whole = combine(base);
-    const applied = this.#apply(whole, request);
-    if (applied instanceof QuorateError) return done(applied);
     const isWitnessed = needsWitness(change, isAutomatic) && !isAlone && !witnesses.isSoleSigner();
+    const applied = this.#apply(whole, request, isWitnessed);
+    if (applied instanceof QuorateError) return done(applied);
     const number = own.takeNumber(count);
     const changes = applied.document.changes.map((each) =>
       each.by === self ? { ...each, count: number } : each,
@@ -150,8 +153,12 @@ export class ChangeAuthor<Version extends AnyVersion> {
     return compare(version, current() ?? version) > 0;
   }
 
-  #apply(whole: RoomDocumentVersion, request: Request<Version>): AppliedChange | QuorateError {
-    const { self, dateMs } = this.#context;
+  #apply(
+    whole: RoomDocumentVersion,
+    request: Request<Version>,
+    isWitnessed: boolean,
+  ): AppliedChange | QuorateError {
+    const { self, dateMs, key, admission } = this.#context;
     const { change, by } = request;
     if (request.refusal !== null) return request.refusal;
     const denial =
@@ -163,7 +170,9 @@ export class ChangeAuthor<Version extends AnyVersion> {
     if (request.attemptsLeft === 0)
       return new QuorateError('busy', 'The change kept conflicting with other changes. Try again.');
     request.attemptsLeft -= 1;
-    const applied = catchQuorateError(() => applyDocumentChange(whole, change, self, dateMs(), by));
+    const mayOutrank = isWitnessed || changesAdmission(change) || change.kind === 'appoint';
+    const base = key() === null && mayOutrank ? applyNewerRules(whole, admission?.policy) : whole;
+    const applied = catchQuorateError(() => applyDocumentChange(base, change, self, dateMs(), by));
     // A durable change applies to any version the first time. The reducer's error, if any, is the more precise one.
     const canLapse = (isControl(change) || request.isRepeat) && !(applied instanceof QuorateError);
     return canLapse && request.precondition !== getPrecondition(whole.document, change)

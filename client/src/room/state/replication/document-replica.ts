@@ -1,4 +1,5 @@
 import { KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
+import type { RoomPolicy } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
 import type { RejectedRoomUpdate } from '../../../api/types.js';
 import { Listeners, type SignatureVerifier } from '../../../net/index.js';
@@ -40,6 +41,8 @@ export type DocumentReplicaOptions = {
   readonly dateMs: () => number;
   /** By default, the tab is alone. */
   readonly witnesses?: Witnesses;
+  /** Holds the highest policy that this tab has seen, which may have arrived without its document. */
+  readonly admission?: { readonly policy: RoomPolicy };
 };
 
 export type ChangeOptions = {
@@ -67,7 +70,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   readonly onLost = this.#lost.add;
   /** The group whose document this is, or null for the room's. */
   abstract readonly key: GroupKey | null;
-  readonly #options: Required<DocumentReplicaOptions>;
+  readonly #options: DocumentReplicaOptions & { readonly witnesses: Witnesses };
   readonly #inbox: VersionInbox<Version>;
   readonly #own: OwnChanges;
   readonly #log = new CountedLog<Omit<RejectedRoomUpdate, 'count'>>(

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/protocols/core';
-import { comparePolicies, type RoomPolicy } from '@quorate/runtime/wire';
+import { comparePolicies } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
 import { changesAdmission } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
@@ -25,8 +25,6 @@ export type RoomDocumentReplicaOptions = DocumentReplicaOptions & {
   /** The verified version that this tab loaded from disk, if any. */
   readonly stored: RoomDocumentVersion | null;
   readonly storedChanges?: StoredChanges;
-  /** Holds the highest policy that this tab has seen, which may have arrived without its document. */
-  readonly admission?: { readonly policy: RoomPolicy };
 };
 
 /** This tab's replica of the room document, which the host and co-hosts sign. */

@@ -1,0 +1,42 @@
+import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { PhoneRoom } from '../../../../testing/lab-fuzzer/phone-room.js';
+import { startGroups } from '../../../../testing/simulated-room/groups.js';
+
+beforeEach(() => {
+  vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+});
+
+describe('the removal and lock of a co-host who has left', () => {
+  async function openClass() {
+    const sim = new PhoneRoom(5, 1, 30, {});
+    const [ada, eve, jun, minji] = [sim.tab(1), sim.tab(2), sim.tab(3), sim.tab(4)];
+    const { members } = sim.host.quorate;
+    await sim.waitFor(members.appoint(ada.id));
+    await sim.waitFor(members.remove(minji.id));
+    await startGroups(sim, [[eve, jun, sim.tab(5)]]);
+    const restrict = async (): Promise<void> => {
+      await sim.waitFor(ada.quorate.members.remove(eve.id));
+      await sim.waitFor(ada.quorate.members.lock());
+      await sim.advanceWithPromises(1_000);
+      ada.close();
+    };
+    return { sim, eve, jun, minji, restrict };
+  }
+
+  test('outlast a change by a host who has only learned of them from the server', async () => {
+    const { sim, eve, jun, minji, restrict } = await openClass();
+    sim.host.close();
+    for (const tab of [jun, sim.tab(5)]) tab.freeze();
+    await restrict();
+    sim.host.open();
+    await sim.advanceWithPromises(3_000);
+    expect(sim.host.room.document?.removed).toEqual([minji.id]);
+    await sim.waitFor(sim.host.quorate.members.remove(jun.id));
+    await sim.advanceWithPromises(1_000);
+    expect(sim.server.policy).toMatchObject({
+      admission: { locked: true },
+      removed: [minji.id, eve.id, jun.id],
+    });
+    expect(sim.host.room.document?.groupWork?.groups).toEqual([{ number: 1, members: [sim.tab(5).id] }]);
+  });
+});
