@@ -24,10 +24,13 @@ test.each(listSeeds([5, 10], 4))('fuzzed groups with seed %d stay isolated and c
   expect(violation, transcript.join('\n')).toBeNull();
 });
 
-test.each(listSeeds([25, 26, 27], 4))('a room with seed %d recovers from a hostile signer', async (seed) => {
-  const { violation, transcript } = await fuzzSigners({ seed, steps: 30 });
-  expect(violation, transcript.join('\n')).toBeNull();
-});
+test.each(listSeeds([25, 26, 27, 41], 4))(
+  'a room with seed %d recovers from a hostile signer',
+  async (seed) => {
+    const { violation, transcript } = await fuzzSigners({ seed, steps: 30 });
+    expect(violation, transcript.join('\n')).toBeNull();
+  },
+);
 
 // With the first seed, a locked phone's record still lists a link to the student who returns.
 test.each([155_036_680, ...listSeeds([20, 40], 4)])(

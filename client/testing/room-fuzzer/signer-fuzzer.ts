@@ -222,10 +222,7 @@ class SignerFuzzer {
     for (const { id } of this.#others)
       if (members.waiting().some((applicant) => applicant.id === id))
         await this.#require('admit', () => members.admit(id));
-    await this.#until(
-      'a member cannot return',
-      ({ isOpen, id }) => isOpen && host.room.reachability.isPresent(id),
-    );
+    await this.#until('a member cannot return', ({ isOpen, id }) => isOpen && host.room.isResponding(id));
     await this.#require('end the activity', () => groups.merge());
     await this.#require('reset the speed', () => speed.set(1));
     await this.#require('split', () => groups.split(maxGroupMembers, { includesHost: true }));

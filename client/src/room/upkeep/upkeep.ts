@@ -140,8 +140,9 @@ function listMissingRecords({ document, reachability, admission, isSigner, nodeH
   if (!document || !work) return [];
   const { group } = document;
   // A newcomer needs the members' names before it has a seat, to choose a group or to recognise its own seat.
-  const isChoosing = formsStudyGroup(work) || (work.assignment !== null && !isSigner && nodeHandle !== null);
-  if (group === undefined && !isChoosing) return [];
+  // A teacher discards the record of a member whose ticket has expired, and that member may return to a working group.
+  const needsAll = formsStudyGroup(work) || (work.assignment !== null && (isSigner || nodeHandle !== null));
+  if (group === undefined && !needsAll) return [];
   const members = group?.members ?? work.groups.flatMap((each) => each.members);
   // A friend who has left is still a co-host, and appears in the list of members.
   const friends = formsStudyGroup(work) ? [document.host, ...admission.policy.coHostList.coHosts] : [];
