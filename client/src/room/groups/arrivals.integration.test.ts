@@ -156,3 +156,19 @@ describe('in a class, the name of an absent member', () => {
     expect(table.flatMap(listUnnamed)).toEqual([]);
   });
 });
+
+test('every member who is asked to confirm a latecomer knows the latecomer’s name', async () => {
+  const sim = createSimulatedRoom(8, 1, { isFast: true });
+  const [table, others, latecomer] = [sim.tabs.slice(1, 4), sim.tabs.slice(4, 7), sim.tab(7)];
+  latecomer.close();
+  latecomer.clearStorage();
+  sim.advance(1_000);
+  await startGroups(sim, [table, others]);
+  latecomer.open();
+  await sim.advanceWithPromises(2_000);
+  await sim.waitFor(latecomer.quorate.groups.join(1));
+  await sim.advanceWithPromises(1_000);
+  const findName = ({ room }: VirtualTab) => room.info().tabs.find(({ id }) => id === latecomer.id)?.name;
+  expect(table.map(findName)).toEqual(table.map(() => sim.host.room.info().tabs.at(-1)?.name));
+  expect(others.map(findName)).toEqual([undefined, undefined, undefined]);
+});

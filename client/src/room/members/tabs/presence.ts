@@ -12,7 +12,7 @@ import type { LinkInfo } from '../../../net/index.js';
 import { Listeners } from '../../../net/index.js';
 import { deriveNodeId } from '../../../node/index.js';
 import { getRoomRole, isRemovedFromRoom } from '../../state/changes/permissions.js';
-import { findActiveRunForNode } from '../../state/document/document.js';
+import { findActiveRunForNode, listClaimants } from '../../state/document/document.js';
 import { getCurrentKey } from '../../state/document/replaced-keys.js';
 import { findSpare, listGroupNodes, spareNames } from '../../state/document/spares.js';
 import { assignUniqueNames } from './names.js';
@@ -106,7 +106,7 @@ export class TabPresenceTracker {
 
   /**
    * Returns all tabs except those that were removed from the room. A student who works in a group receives no
-   * updates about other students, so those are omitted too, unless the run still names them.
+   * updates about other students, so those are omitted too, unless the run names them or they ask for a seat.
    */
   #tabs(names: ReadonlyMap<NodeId, string>): TabInfo[] {
     const { self, document, reachability } = this.#context;
@@ -117,6 +117,7 @@ export class TabPresenceTracker {
       listsAll ||
       reachability.isInScope(id) ||
       isTeacher(id) ||
+      listClaimants(version?.document).includes(id) ||
       document.ownRun?.servers.includes(id) === true;
     const linkOf = this.#context.mesh.links();
     return this.roster

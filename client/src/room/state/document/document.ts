@@ -341,6 +341,14 @@ export function isParticipant(document: RoomDocument | null, node: NodeId): bool
   return listGroupNodes(document)?.includes(node) ?? true;
 }
 
+/** Returns the tabs that ask for a new seat in the document's group. */
+export function listClaimants(document: RoomDocument | undefined): NodeId[] {
+  const { group, groupWork } = document ?? {};
+  return (
+    groupWork?.claims?.flatMap((claim) => (group && claim.group === group.number ? claim.node : [])) ?? []
+  );
+}
+
 /** Adds or replaces a run, and prunes the stopped ones. */
 export function upsertRun(runs: readonly RunEntry[], entry: RunEntry): RunEntry[] {
   const isListed = runs.some((run) => run.id === entry.id);

@@ -4,6 +4,7 @@ import type { Mesh, Scheduler } from '../../../net/index.js';
 import { type Reachability, unusedLinkLingerMs } from '../../members/tabs/reachability.js';
 import type { Roster } from '../../members/tabs/roster.js';
 import { listSigners } from '../../state/changes/permissions.js';
+import { listClaimants } from '../../state/document/document.js';
 import { listGroupNodes } from '../../state/document/spares.js';
 import type { DoneCallback } from '../../state/done-callback.js';
 import type { RoomDocuments } from '../../state/replication/room-documents.js';
@@ -34,7 +35,7 @@ export type RoomLinksDependencies = {
  * Decides which of the present tabs this tab connects to:
  *
  * - its gossip neighbours, plus extra peers if it has too few;
- * - the members of its group, or of the group that it has opened;
+ * - the members of its group, or of the group that it has opened, and those who ask for a seat in it;
  * - the host and co-hosts, if it is one of them, a projector page, its group's reporting member or waiting for a group;
  * - the servers of its run, if it is a server itself, is the host or a co-host, or is sending them requests.
  */
@@ -105,7 +106,8 @@ export class RoomLinks {
     const none: ReadonlySet<NodeId> = new Set();
     const maxLingering = tabCount > lingerLimit.fromTabs ? lingerLimit.links : undefined;
     const members = listGroupNodes(this.#context.document.version?.document) ?? [];
-    const required = [...this.#listTeachers(), ...members].filter(
+    const claimants = listClaimants(this.#context.document.version?.document);
+    const required = [...this.#listTeachers(), ...members, ...claimants].filter(
       (node) => node !== self && reachability.isPresent(node),
     );
     const neighbours = new Set([...topology.neighbours(present, reachable), ...required]);
