@@ -335,6 +335,12 @@ export class Room {
     this.#components.controlPlane.send(peer, { type: 'requestRecords', tabs });
   }
 
+  /** Sends a version of the room document to a tab, if there is a link to it. */
+  sendVersion(peer: NodeId, { signed: document }: RoomDocumentVersion): void {
+    if (this.reachability.peers.has(peer))
+      this.#components.controlPlane.send(peer, { type: 'sync', document, tabs: [], wantsReply: false });
+  }
+
   offerCode(submission: Submission, done: DoneCallback): void {
     this.#components.commands.offer(submission, done);
   }
@@ -392,8 +398,7 @@ export class Room {
     for (const peer of version.document.removed) {
       controlPlane.overlay.peer(peer, false);
       // The link is about to close, and the server may not be there to notify the removed tab.
-      if (this.reachability.peers.has(peer))
-        controlPlane.send(peer, { type: 'sync', document: version.signed, tabs: [], wantsReply: false });
+      this.sendVersion(peer, version);
     }
     this.links.update();
     this.#followDocument();
@@ -401,14 +406,14 @@ export class Room {
     this.#components.changed.emit();
   }
 
-  #spread({ signed: document }: RoomDocumentVersion): void {
+  #spread(version: RoomDocumentVersion): void {
     const { controlPlane } = this.#components;
     const { isFlooding } = this.#components.document;
     // A new tab's first version is news only to neighbours that joined at the same time.
     const mayBroadcast = !isFlooding && (this.#hasDocument || !this.reachability.isLargeRoom);
-    if (mayBroadcast && controlPlane.broadcaster.broadcast({ type: 'document', document })) return;
-    for (const peer of this.reachability.peers)
-      controlPlane.send(peer, { type: 'sync', document, tabs: [], wantsReply: false });
+    if (mayBroadcast && controlPlane.broadcaster.broadcast({ type: 'document', document: version.signed }))
+      return;
+    for (const peer of this.reachability.peers) this.sendVersion(peer, version);
   }
 
   #publishRecord(tab: TabRecord): void {

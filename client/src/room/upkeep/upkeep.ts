@@ -7,8 +7,14 @@ import { formsStudyGroup } from '../../api/seating.js';
 import type { SafetyReport } from '../../api/types.js';
 import { listAgreementViolations, SafetyMonitor } from '../observation/monitor/safety-monitor.js';
 import type { Room } from '../room.js';
-import { nodeRunsServer, type RunEntry } from '../state/document/document.js';
+import {
+  countChangesBySigner,
+  nodeRunsServer,
+  type RoomDocument,
+  type RunEntry,
+} from '../state/document/document.js';
 import { listDistrusted } from '../state/document/replaced-keys.js';
+import type { RoomDocumentVersion } from '../state/document/signed.js';
 import { maxRequestedRecords } from '../transport/control-plane/messages.js';
 import { GroupReportBuilder } from './group-report-builder.js';
 import { maintainGroups } from './group-upkeep.js';
@@ -41,6 +47,7 @@ export function startUpkeep(room: Room): Upkeep {
   room.groupReports.buildReport = () => reports.build();
   new SpareKeeper(room).start();
   requestMissingRecords(room);
+  returnOutrankedRules(room);
   maintainGroups(room);
   reaffirmAfterBreaks(room);
   new RunUpkeep(room).start();
@@ -104,6 +111,28 @@ function announceViolations(room: Room, getVerdict: (run: RunEntry) => SafetyRep
   // Revealing or removing a node excludes its reports, which can change the verdict.
   room.onChange(request);
   request();
+}
+
+/** Sends a signer the version whose lock or removals its own version has overwritten, so that it restores them. */
+function returnOutrankedRules(room: Room): void {
+  let held = room.roomVersion;
+  let unsent: { readonly to: NodeId; readonly version: RoomDocumentVersion } | null = null;
+  room.onChange(() => {
+    const next = room.roomVersion;
+    if (held && next && held !== next && overwritesRules(next.document, held.document))
+      unsent = { to: next.signer, version: held };
+    held = next;
+    if (unsent === null || !room.reachability.peers.has(unsent.to)) return;
+    const { to, version } = unsent;
+    unsent = null;
+    room.sendVersion(to, version);
+  });
+}
+
+function overwritesRules(winner: RoomDocument, { changes, admission, removed }: RoomDocument): boolean {
+  const isConflict = changes.some(({ by, count }) => count > countChangesBySigner(winner, by));
+  const isUnlocked = admission.locked && !winner.admission.locked;
+  return isConflict && (isUnlocked || removed.some((node) => !winner.removed.includes(node)));
 }
 
 /**

@@ -23,6 +23,20 @@ describe('the removal and lock of a co-host who has left', () => {
     return { sim, eve, jun, minji, restrict };
   }
 
+  test.each(['remove', 'readmit'] as const)('outlast the offline host’s request to %s', async (request) => {
+    const { sim, eve, jun, minji, restrict } = await openClass();
+    sim.disconnect(sim.host, 40_000);
+    await sim.advanceWithPromises(25_000);
+    await restrict();
+    await sim.waitFor(sim.host.quorate.members[request](request === 'remove' ? jun.id : minji.id));
+    await sim.advanceWithPromises(40_000);
+    for (const policy of [sim.server.policy, sim.tab(5).version?.policy]) {
+      expect(policy?.admission.locked).toBe(true);
+      const people = sim.tabs.map(({ id }) => id).filter((id) => policy?.removed.includes(id));
+      expect(new Set(people)).toEqual(new Set(request === 'remove' ? [eve.id, minji.id, jun.id] : [eve.id]));
+    }
+  });
+
   test('outlast a change by a host who has only learned of them from the server', async () => {
     const { sim, eve, jun, minji, restrict } = await openClass();
     sim.host.close();

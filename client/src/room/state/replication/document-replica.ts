@@ -103,8 +103,8 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       verify: (received, done) => this.verify(received, options.verify, done),
       findRestoration: (outranked, winner) => {
         // This tab has abandoned any proposal of its own that it has not adopted.
-        const restoration = outranked.signer !== options.self && this.#findRestoration(outranked, winner);
-        return restoration ? () => this.#recover([restoration], outranked) : null;
+        const changes = outranked.signer === options.self ? [] : this.#findRestoration(outranked, winner);
+        return changes.length > 0 ? () => this.#recover(changes, outranked) : null;
       },
       onRefused: (from, kind, message) => {
         this.note(kind, from, message);
@@ -135,9 +135,16 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     done: (version: Version | QuorateError | null) => void,
   ): void;
 
-  /** Returns a change that restores the effects of a replaced version's controls, regardless of their signers. */
-  protected findMerge(_replaced: Version, _version: Version): DocumentChange | null {
-    return null;
+  /**
+   * Returns the changes that restore what `winner` lacks of `loser`, regardless of who had signed that. `ownSince` has
+   * this tab's changes that `loser` lacks, or is null if they are not all remembered.
+   */
+  protected findMerge(
+    _loser: Version,
+    _winner: Version,
+    _ownSince: readonly OwnChange[] | null,
+  ): DocumentChange[] {
+    return [];
   }
 
   get version(): Version | null {
@@ -256,14 +263,20 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       this.#own.readCount(winner.document, self),
     );
     const restoration = this.#findRestoration(replaced, winner);
-    if (restoration === null) return lost;
-    return [restoration, ...lost.filter(({ change }) => change !== null && !isControl(change))];
+    if (restoration.length === 0) return lost;
+    return [...restoration, ...lost.filter(({ change }) => change !== null && !isControl(change))];
   }
 
-  #findRestoration(loser: Version, winner: Version): Omit<OwnChange, 'number'> | null {
-    const change = this.findMerge(loser, winner);
+  #findRestoration(loser: Version, winner: Version): Omit<OwnChange, 'number'>[] {
     const by = this.#options.self;
-    return change && { change, by, precondition: this.getPrecondition(change), isAutomatic: true, atMs: 0 };
+    const ownSince = this.#own.listAfter(this.#own.readCount(loser.document, by));
+    return this.findMerge(loser, winner, ownSince).map((change) => ({
+      change,
+      by,
+      precondition: this.getPrecondition(change),
+      isAutomatic: true,
+      atMs: 0,
+    }));
   }
 
   /** Makes each lost change again if it is durable or recent, and reports those that do not take effect. */

@@ -74,6 +74,12 @@ export class OwnChanges {
     return this.#lastNumber;
   }
 
+  /** Returns the changes that follow the one with this number, or null if some may have been forgotten. */
+  listAfter(count: number): readonly OwnChange[] | null {
+    const later = this.#changes.filter(({ number }) => number > count);
+    return later.length < maxOwnChanges ? later : null;
+  }
+
   add(change: OwnChange): void {
     this.#changes = [...this.#changes, change].slice(-maxOwnChanges);
   }

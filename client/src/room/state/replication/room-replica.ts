@@ -1,10 +1,10 @@
 import type { NodeId } from '@quorate/protocols/core';
-import { comparePolicies } from '@quorate/runtime/wire';
+import { comparePolicies, signalingLimits } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
 import { changesAdmission } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
 import { listSigners } from '../changes/permissions.js';
-import { isActivityTooLarge } from '../document/document.js';
+import { countChangesBySigner, isActivityTooLarge } from '../document/document.js';
 import {
   compareDocumentVersions,
   decodeDocumentVersion,
@@ -16,7 +16,7 @@ import {
 } from '../document/signed.js';
 import type { NextVersion } from './change-author.js';
 import { DocumentReplica, type DocumentReplicaOptions } from './document-replica.js';
-import type { StoredChanges } from './own-changes.js';
+import type { OwnChange, StoredChanges } from './own-changes.js';
 
 export type RoomDocumentReplicaOptions = DocumentReplicaOptions & {
   readonly code: string;
@@ -54,20 +54,41 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
     return version;
   }
 
-  /** Restores the activity if a version with fewer witnessed controls has won, as one with a new co-host list does. */
+  /**
+   * Restores the activity if a version with fewer witnessed controls has won, as one with a new co-host list does.
+   * Restores the lock and the removals if this tab's own changes have outranked them, because their author may be away.
+   */
   protected override findMerge(
-    { document: replaced, coHostList, signer }: RoomDocumentVersion,
+    { document: loser, coHostList, signer }: RoomDocumentVersion,
     version: RoomDocumentVersion,
-  ): DocumentChange | null {
+    ownSince: readonly OwnChange[] | null,
+  ): DocumentChange[] {
     const { document } = version;
     const signers = listSigners(version);
-    if (replaced.witnessed <= document.witnessed || !signers.includes(this.#self)) return null;
-    // A dismissed co-host may have written any part of the replaced version.
+    // A dismissed co-host may have written any part of the losing version.
     const isDismissed = (id: NodeId) =>
       !signers.includes(id) && document.admission.formerCoHosts.includes(id);
-    if (!signers.includes(signer) || coHostList.coHosts.some(isDismissed)) return null;
-    const { witnessed, groupWork, runs, speed, poll, lesson } = replaced;
-    return { kind: 'restoreActivity', activity: { witnessed, groupWork, runs, speed, poll, lesson } };
+    if (!signers.includes(this.#self) || !signers.includes(signer) || coHostList.coHosts.some(isDismissed))
+      return [];
+    const { witnessed, groupWork, runs, speed, poll, lesson } = loser;
+    const activity = { witnessed, groupWork, runs, speed, poll, lesson };
+    const changes: DocumentChange[] =
+      witnessed > document.witnessed ? [{ kind: 'restoreActivity', activity }] : [];
+    // Another signer's change that the loser lacks may have lifted a restriction on purpose.
+    const hasOtherChanges = document.changes.some(
+      ({ by, count }) => by !== this.#self && count > countChangesBySigner(loser, by),
+    );
+    if (!ownSince?.length || hasOtherChanges) return changes;
+    const readmitted = ownSince.flatMap(({ change }) => (change?.kind === 'admit' ? change.node : []));
+    const settled = [...signers, ...document.removed, ...readmitted];
+    const nodes = loser.removed.filter((node) => !settled.includes(node));
+    const { locked, listed: admitted } = loser.admission;
+    // A full list forgets its oldest keys, whose tickets have expired.
+    if (nodes.length > 0 && document.removed.length < signalingLimits.maxMembers)
+      changes.push({ kind: 'remove', nodes, admitted });
+    if (locked && !document.admission.locked && !ownSince.some(({ change }) => change?.kind === 'unlock'))
+      changes.push({ kind: 'lock', admitted });
+    return changes;
   }
 
   protected override decode(from: NodeId, signed: SignedDocument): RoomDocumentVersion | null {
