@@ -217,6 +217,8 @@ export interface GroupsApi {
    * makes the tab a voter again.
    */
   handOver(signal?: AbortSignal): Promise<void>;
+  /** Changes some of the current group's settings. Rejects with `conflict` if someone else has just changed one of them. */
+  setSettings(settings: Partial<GroupSettings>): Promise<void>;
   /** Starts or ends the current group's call for the teacher. */
   callTeacher(isCalling: boolean): Promise<void>;
   /**

@@ -173,8 +173,12 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
     });
   }
 
+  setSettings(settings: Partial<GroupSettings>): Promise<void> {
+    return this.#change('setGroupSettings', { settings });
+  }
+
   callTeacher(isCalling: boolean): Promise<void> {
-    return this.#setSettings({ isCalling });
+    return this.setSettings({ isCalling });
   }
 
   setLab(lab: LabProgress): Promise<void> {
@@ -194,19 +198,6 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
     const room = this.#preconditions.requireRoom();
     const answer = parseArguments(GroupAnswerSchema, { node: room.self, question, choice });
     await promisify((done) => room.facts.answer(answer.question, answer.choice, done));
-  }
-
-  async #setSettings(settings: Partial<GroupSettings>): Promise<void> {
-    try {
-      await this.#change('setGroupSettings', { settings });
-    } catch (error) {
-      // Another member may have just made the same change.
-      const group: object = this.#preconditions.room?.document?.group ?? {};
-      const isInEffect = Object.entries(settings).every(
-        ([name, value]) => Reflect.get(group, name) === value,
-      );
-      if (!(error instanceof QuorateError && error.code === 'conflict' && isInEffect)) throw error;
-    }
   }
 
   async #change(kind: DocumentChangeKind, fields: object): Promise<void> {

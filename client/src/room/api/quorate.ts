@@ -50,6 +50,7 @@ export class Quorate implements QuorateApi {
       'restart',
       'continueWithout',
       'handOver',
+      'setSettings',
       'callTeacher',
       'setLab',
       'setLesson',

@@ -238,3 +238,17 @@ test('two members can call the teacher at the same moment', async () => {
   await act(Promise.all([ada, jun].map(({ quorate }) => quorate.groups.callTeacher(true))));
   expect(getGroup(ada).isCalling).toBe(true);
 });
+
+test('a removal does not let a member who has missed a setting undo it', async () => {
+  const { sim, act, teacher, ada, jun, eve } = await startClass(raftActivity);
+  ada.close();
+  await act(eve.quorate.groups.callTeacher(true));
+  jun.close();
+  await act(teacher.members.remove(eve.id));
+  ada.open();
+  await sim.advanceWithPromises(10_000);
+  for (const speed of [0.5, 0.25]) await act(ada.quorate.speed.set(speed));
+  jun.open();
+  await sim.advanceWithPromises(15_000);
+  expect([ada, jun].map((tab) => getGroup(tab).isCalling)).toEqual([true, true]);
+});

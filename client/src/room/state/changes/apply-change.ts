@@ -1,4 +1,10 @@
-import { type NodeId, nextCounterValue, parsePublicOptions, type RunId } from '@quorate/protocols/core';
+import {
+  compareIds,
+  type NodeId,
+  nextCounterValue,
+  parsePublicOptions,
+  type RunId,
+} from '@quorate/protocols/core';
 import { computeEncodedLength } from '@quorate/protocols/encoding';
 import { maxBreakpoints } from '@quorate/runtime';
 import { isHostOrCoHost } from '@quorate/runtime/wire';
@@ -292,7 +298,7 @@ function renameTab({ names }: RoomDocument, node: NodeId, name: string): RoomDoc
   const others = names.filter((entry) => entry.node !== node);
   if (others.length >= maxRenamedTabs)
     throw new QuorateError('too-large', `At most ${maxRenamedTabs} tabs of a room can be renamed.`);
-  return [...others, { node, name }];
+  return [...others, { node, name }].sort((a, b) => compareIds(a.node, b.node));
 }
 
 /**

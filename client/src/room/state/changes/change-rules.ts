@@ -48,39 +48,63 @@ const seatOf = ({ removed, groupWork }: RoomDocument, { node }: { readonly node:
 const revealed = ({ runs }: RoomDocument, { node }: { readonly node: NodeId }) =>
   runs.at(-1)?.revealed.filter((entry) => entry.node === node);
 
-/** A new generation starts without a run or a poll. */
-const runControl = { scope: 'activity', inherits: null, witness: 'always', madeAgainst: activity } as const;
-/** A tab's statement about the activity, which no stale tab can misuse to control it. */
-const activityNote = { scope: 'activity', inherits: null, witness: 'never', isDurable: true } as const;
+/* Common combinations. None includes `inherits`, and those that can take effect late say so in their names. */
+const runControl = { scope: 'activity', witness: 'always', madeAgainst: activity } as const;
+const durableReport = { scope: 'activity', witness: 'never', isDurable: true } as const;
 const roomControl = { scope: 'room', witness: 'always', madeAgainst: activity } as const;
-const roomSetting = { scope: 'room', who: may.signers, witness: 'always', isDurable: true } as const;
+const durableSetting = { scope: 'room', who: may.signers, witness: 'always', isDurable: true } as const;
 /** A restriction must hold whatever else has happened, and must not wait for anyone. */
 const restriction = { scope: 'room', witness: 'never', isDurable: true, madeAgainst: nothing } as const;
-const membership = { scope: 'room', witness: 'never', isDurable: true } as const;
-const admissionChange = { ...membership, changesAdmission: true } as const;
+const durableFact = { scope: 'room', witness: 'never', isDurable: true } as const;
+const admissionChange = { ...durableFact, changesAdmission: true } as const;
 
 const changeRules: { readonly [Kind in DocumentChangeKind]: ChangeRule<Kind> } = {
-  start: { ...runControl, who: may.starters },
-  stop: { ...runControl, who: may.operators },
-  addServers: { ...runControl, who: may.operators, isAutomatic: true },
-  retireServers: { ...runControl, who: may.operators, isAutomatic: true },
-  exclude: { ...runControl, who: may.operators },
-  pause: { ...runControl, who: may.operators },
-  breakpoints: { ...runControl, who: may.operators },
-  speed: { ...runControl, who: may.operators },
-  faults: { ...runControl, who: may.operatorsOrLinkOwner },
-  reaffirm: { ...runControl, who: may.controllers, madeAgainst: nothing, isAutomatic: true },
+  // A new generation starts without a run or a poll.
+  start: { ...runControl, who: may.starters, inherits: null },
+  stop: { ...runControl, who: may.operators, inherits: null },
+  addServers: { ...runControl, who: may.operators, inherits: null, isAutomatic: true },
+  retireServers: { ...runControl, who: may.operators, inherits: null, isAutomatic: true },
+  exclude: { ...runControl, who: may.operators, inherits: null },
+  pause: { ...runControl, who: may.operators, inherits: null },
+  breakpoints: { ...runControl, who: may.operators, inherits: null },
+  speed: { ...runControl, who: may.operators, inherits: null },
+  faults: { ...runControl, who: may.operatorsOrLinkOwner, inherits: null },
+  reaffirm: { ...runControl, who: may.controllers, inherits: null, madeAgainst: nothing, isAutomatic: true },
 
-  breakpointHit: { ...activityNote, who: may.controllersOrSubject, madeAgainst: activity, isAutomatic: true },
-  reveal: { ...activityNote, who: may.controllersOrSubject, madeAgainst: revealed },
-  endByzantine: { ...activityNote, who: may.controllersOrSubject, madeAgainst: revealed, isAutomatic: true },
-  setVerdict: { ...activityNote, who: may.controllers, madeAgainst: activity, isAutomatic: true },
-  countersign: { ...activityNote, who: may.controllers, madeAgainst: nothing, isAutomatic: true },
+  breakpointHit: {
+    ...durableReport,
+    who: may.controllersOrSubject,
+    inherits: null,
+    madeAgainst: activity,
+    isAutomatic: true,
+  },
+  reveal: { ...durableReport, who: may.controllersOrSubject, inherits: null, madeAgainst: revealed },
+  endByzantine: {
+    ...durableReport,
+    who: may.controllersOrSubject,
+    inherits: null,
+    madeAgainst: revealed,
+    isAutomatic: true,
+  },
+  setVerdict: {
+    ...durableReport,
+    who: may.controllers,
+    inherits: null,
+    madeAgainst: activity,
+    isAutomatic: true,
+  },
+  countersign: {
+    ...durableReport,
+    who: may.controllers,
+    inherits: null,
+    madeAgainst: nothing,
+    isAutomatic: true,
+  },
 
-  openPoll: { ...runControl, who: may.controllers },
-  advancePoll: { ...runControl, who: may.controllers, madeAgainst: poll },
-  withdraw: { ...runControl, who: may.controllers, madeAgainst: poll },
-  recount: { ...activityNote, who: may.controllers, madeAgainst: poll, isAutomatic: true },
+  openPoll: { ...runControl, who: may.controllers, inherits: null },
+  advancePoll: { ...runControl, who: may.controllers, inherits: null, madeAgainst: poll },
+  withdraw: { ...runControl, who: may.controllers, inherits: null, madeAgainst: poll },
+  recount: { ...durableReport, who: may.controllers, inherits: null, madeAgainst: poll, isAutomatic: true },
 
   setLab: {
     scope: 'activity',
@@ -111,23 +135,23 @@ const changeRules: { readonly [Kind in DocumentChangeKind]: ChangeRule<Kind> } =
   assign: { ...roomControl, who: may.signersOrStudyGroup },
   pauseGroups: { ...roomControl, who: may.signers },
   moveGroups: { ...roomControl, who: may.signers },
-  restoreActivity: { ...membership, who: may.signers, madeAgainst: activity, isAutomatic: true },
+  restoreActivity: { ...durableFact, who: may.signers, madeAgainst: activity, isAutomatic: true },
 
   seat: {
-    ...membership,
+    ...durableFact,
     who: may.signers,
     witness: 'unless-automatic',
     madeAgainst: (document, { seats }) => seats.map((seat) => seatOf(document, seat)),
   },
-  join: { ...membership, who: may.signersOrSubject, madeAgainst: seatOf },
-  claimSeat: { ...membership, who: may.signersOrSubject, madeAgainst: seatOf },
+  join: { ...durableFact, who: may.signersOrSubject, madeAgainst: seatOf },
+  claimSeat: { ...durableFact, who: may.signersOrSubject, madeAgainst: seatOf },
   answerClaim: {
-    ...membership,
+    ...durableFact,
     who: may.signersOrTablemates,
     // Its reducer requires the claim to be open still.
     madeAgainst: nothing,
   },
-  addSpare: { ...membership, who: may.signers, madeAgainst: nothing, isAutomatic: true },
+  addSpare: { ...durableFact, who: may.signers, madeAgainst: nothing, isAutomatic: true },
   admit: {
     ...admissionChange,
     who: may.signers,
@@ -140,21 +164,24 @@ const changeRules: { readonly [Kind in DocumentChangeKind]: ChangeRule<Kind> } =
     madeAgainst: ({ admission }) => [admission.epoch, admission.formerCoHosts],
   },
   appoint: {
-    ...membership,
+    ...durableFact,
     who: may.hostOrSeniorCoHost,
     // Its new co-host list outranks every version, so a stale tab must not sign one.
     witness: 'always',
     madeAgainst: ({ admission }, { node }) => admission.formerCoHosts.includes(node),
   },
 
-  setStudentPermissions: { ...roomSetting, madeAgainst: ({ studentPermissions }) => studentPermissions },
-  recordParticipation: { ...roomSetting, madeAgainst: ({ participation }) => participation },
-  setPresets: { ...roomSetting, madeAgainst: ({ presets }) => presets },
-  rename: { ...roomSetting, madeAgainst: ({ names }, { node }) => names.find((each) => each.node === node) },
+  setStudentPermissions: { ...durableSetting, madeAgainst: ({ studentPermissions }) => studentPermissions },
+  recordParticipation: { ...durableSetting, madeAgainst: ({ participation }) => participation },
+  setPresets: { ...durableSetting, madeAgainst: ({ presets }) => presets },
+  rename: {
+    ...durableSetting,
+    madeAgainst: ({ names }, { node }) => names.find((each) => each.node === node),
+  },
   showWord: { ...roomControl, who: may.signers, madeAgainst: nothing },
   // Without the server, a tab that is alone could not find out that it needs no witness.
   signalingEnabled: {
-    ...roomSetting,
+    ...durableSetting,
     witness: 'never',
     madeAgainst: (document) => document.signalingEnabled,
   },

@@ -68,7 +68,9 @@ export function inheritProgress(
   const kept = involved.every(isTrusted) ? { ...earlier, authors } : inheritChanges(document, room);
   // Progress is counted as after a restart, so that a returning member's old version cannot replace later rounds.
   const progress = kept.lab?.round ?? kept.lesson?.step ?? 0;
-  return { ...kept, ...lowestRank, progress, version: advance(earlier.version) };
+  // What two members have agreed on still outranks what a member who missed it inherits.
+  const witnessed = Math.min(earlier.witnessed, maxInheritedCounter);
+  return { ...kept, ...lowestRank, progress, witnessed, version: advance(earlier.version) };
 }
 
 /** Returns the progress from which a member without the group's document starts. Any signed version replaces it. */

@@ -174,10 +174,9 @@ export class ChangeAuthor<Version extends AnyVersion> {
     const base = key() === null && mayOutrank ? applyNewerRules(whole, admission?.policy) : whole;
     const applied = catchQuorateError(() => applyDocumentChange(base, change, self, dateMs(), by));
     // A durable change applies to any version the first time. The reducer's error, if any, is the more precise one.
-    const canLapse = (isControl(change) || request.isRepeat) && !(applied instanceof QuorateError);
-    return canLapse && request.precondition !== getPrecondition(whole.document, change)
-      ? createLapsedError()
-      : applied;
+    if (applied instanceof QuorateError || !(isControl(change) || request.isRepeat)) return applied;
+    const isStillMeant = request.precondition === getPrecondition(whole.document, change);
+    return isStillMeant || changesNothing(whole, applied) ? applied : createLapsedError();
   }
 
   /** Adopts a version only after a witness has. Without one, this tab neither stores nor sends it again. */
@@ -232,4 +231,11 @@ export class ChangeAuthor<Version extends AnyVersion> {
       done(null);
     }
   }
+}
+
+/** Returns whether a change is already in effect, because it has returned with another version or someone else has made it too. */
+function changesNothing({ document, coHostList }: RoomDocumentVersion, applied: AppliedChange): boolean {
+  const { version, changes, changedAtMs } = document;
+  const after = [{ ...applied.document, version, changes, changedAtMs }, applied.coHosts];
+  return JSON.stringify(after) === JSON.stringify([document, coHostList.coHosts]);
 }
