@@ -1,5 +1,9 @@
 // The import rules that `npm run boundaries` checks. Type-only and dynamic imports count unless a rule says otherwise.
 
+/** The parts that `room.ts` creates and connects, lowest first. None of them may import it or the files beside it. */
+const connectedRoomParts = ['state', 'members', 'transport', 'observation', 'node', 'groups'];
+const roomParts = [...connectedRoomParts, 'upkeep', 'api'];
+
 /**
  * The layers within each folder, lowest first. An entry may import only from lower layers, so the entries of
  * one layer are independent of each other. Every subfolder must be listed.
@@ -63,16 +67,7 @@ const layers = {
     ['introduction'],
     ['curriculum.ts'],
   ],
-  'client/src/room/': [
-    ['state'],
-    ['members'],
-    ['transport'],
-    ['observation'],
-    ['node'],
-    ['groups'],
-    ['upkeep'],
-    ['api', 'browser'],
-  ],
+  'client/src/room/': [...roomParts.map((part) => [part]), ['browser']],
   'client/src/room/state/': [['document'], ['changes'], ['replication']],
   'client/src/room/members/': [['tabs'], ['admission']],
   'client/src/room/transport/': [['control-plane'], ['tunnels'], ['links']],
@@ -133,6 +128,21 @@ export default {
       name: 'packages-only-through-index',
       from: { path: '^(client|signaling-server)/src/', pathNot: [tests, '/testing/'] },
       to: { path: '^shared/[^/]+/src/', pathNot: '/(index|manifest|registry).ts$', dynamic: false },
+    },
+    // A dynamic import names the module that is to become a chunk.
+    ...roomParts.map((part) => ({
+      name: 'room-parts-only-through-index',
+      from: { path: '^client/src/', pathNot: [tests, `^client/src/room/${part}/`] },
+      to: {
+        path: `^client/src/room/${part}/`,
+        pathNot: `^client/src/room/${part}/index\\.ts$`,
+        dynamic: false,
+      },
+    })),
+    {
+      name: 'room-connects-its-parts',
+      from: { path: `^client/src/room/(${connectedRoomParts.join('|')})/`, pathNot: tests },
+      to: { path: '^client/src/room/[^/]+$' },
     },
     // Mutants, fuzzers, command lines and test harnesses are outside `src`.
     {

@@ -1,8 +1,8 @@
 /* The entry point of the lazy chunk, which has everything that a tab does not need in order to join a room. */
 
 export { reserveValueTones } from '../figure/value-tone.js';
-export { createCommands } from '../room/api/commands.js';
-export { startUpkeep } from '../room/upkeep/upkeep.js';
+export { createCommands } from '../room/api/index.js';
+export { startUpkeep } from '../room/upkeep/index.js';
 export { enableRedaction } from '../ui/redaction/redact.js';
 export { reducers } from '../workbench/reducers.js';
 export { allFeatures } from './features.js';

@@ -16,7 +16,7 @@ import type {
   RunControlApi,
   SafetyReport,
 } from '../api/types.js';
-import type { NodeTable } from '../room/observation/nodes/node-table.js';
+import type { NodeTable } from '../room/observation/index.js';
 
 /**
  * A set of nodes that run a protocol: on real tabs, in a simulation or in a recording. Every cluster can be

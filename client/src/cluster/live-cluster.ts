@@ -3,7 +3,7 @@ import type { TraceEvent } from '@quorate/runtime/trace';
 import type { ClusterStatus, SafetyReport } from '../api/types.js';
 import { wallNowMs } from '../browser/wall-clock.js';
 import type { RoomSignals } from '../room/index.js';
-import { emptyNodeTable, type NodeTable } from '../room/observation/nodes/node-table.js';
+import { emptyNodeTable, type NodeTable } from '../room/observation/index.js';
 import type { Cluster, ClusterControl } from './cluster.js';
 
 const none: readonly never[] = [];

@@ -3,14 +3,16 @@ import { findManifest } from '@quorate/protocols/manifest';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import type { ClusterStatus, NodeInfo, SafetyReport } from '../api/types.js';
 import { wallNowMs } from '../browser/wall-clock.js';
-import { SafetyMonitor } from '../room/observation/monitor/safety-monitor.js';
-import { emptyNodeTable, type NodeTable, reduceOwnTrace } from '../room/observation/nodes/node-table.js';
 import {
+  emptyNodeTable,
   findReportedMembership,
   getObservedStatus,
   idleStatus,
   listSummaries,
-} from '../room/observation/nodes/run-status.js';
+  type NodeTable,
+  reduceOwnTrace,
+  SafetyMonitor,
+} from '../room/observation/index.js';
 import type { Cluster } from './cluster.js';
 import { isTraceEvent, type RecordedRun } from './recordings/recorded-run.js';
 

@@ -4,7 +4,7 @@ import type { ClusterStatus, NodeInfo } from '../api/types.js';
 import type { QuorumConfig } from '../cluster/state/membership/voters.js';
 import type { TraceRules } from '../cluster/state/trace-rules.js';
 import type { ViewState } from '../cluster/state/view-state/state.js';
-import type { KnownNode, NodeKnowledge } from '../room/observation/nodes/node-table.js';
+import type { KnownNode, NodeKnowledge } from '../room/observation/index.js';
 import type { ProtocolFigure } from './protocol-figure.js';
 import type { ProtocolText } from './protocol-text.js';
 

@@ -1,8 +1,8 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { Throttle } from '@quorate/runtime/util';
-import type { TabRecord } from './members/tabs/roster.js';
+import type { TabRecord } from './members/index.js';
 import type { RoomComponents } from './room-components.js';
-import type { ControlMessage, RejectionNotice } from './transport/control-plane/messages.js';
+import type { ControlMessage, RejectionNotice } from './transport/index.js';
 
 /**
  * Throttles the updating of links from received tab records in a large room. The interval is

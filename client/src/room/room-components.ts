@@ -1,36 +1,25 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { Listeners } from '../net/index.js';
-import { GroupFacts } from './groups/group-facts.js';
-import { GroupReports } from './groups/group-reports.js';
-import { GroupSync } from './groups/group-sync.js';
-import { PollAnswers } from './groups/polls/poll-answers.js';
-import { AdmittedMembers } from './members/admission/admitted-members.js';
-import { TabPresenceTracker } from './members/tabs/presence.js';
-import { Reachability } from './members/tabs/reachability.js';
-import { Roster } from './members/tabs/roster.js';
-import { ByzantineController } from './node/byzantine/byzantine-controller.js';
-import { DataPlane } from './node/data-plane/data-plane.js';
-import { QuotaReports } from './node/quotas/quota-reports.js';
-import { RemoteCommands } from './node/remote-commands/remote-commands.js';
-import { findLeader } from './observation/nodes/leader.js';
-import { NodeMonitor } from './observation/nodes/node-monitor.js';
-import { TraceExchange } from './observation/trace/trace-exchange.js';
+import { GroupFacts, GroupReports, GroupSync, PollAnswers } from './groups/index.js';
+import { AdmittedMembers, Reachability, Roster, TabPresenceTracker } from './members/index.js';
+import { ByzantineController, DataPlane, QuotaReports, RemoteCommands } from './node/index.js';
+import { findLeader, NodeMonitor, TraceExchange } from './observation/index.js';
 import type { RoomOptions } from './room-options.js';
 import { RoomSaver } from './room-saver.js';
-import { getRoomRole } from './state/changes/permissions.js';
-import { findSpare } from './state/document/spares.js';
-import type { Witnesses } from './state/replication/proposal.js';
-import { RoomDocuments } from './state/replication/room-documents.js';
-import { AntiEntropy, SignedRecords } from './transport/control-plane/anti-entropy.js';
-import { ControlPlane } from './transport/control-plane/control-plane.js';
-import { createGossipOverlayEnvironment } from './transport/control-plane/lazy-overlay.js';
-import { PeerClocks } from './transport/control-plane/peer-clocks.js';
-import { Proposals } from './transport/control-plane/proposals.js';
-import { RoomQuotas } from './transport/control-plane/room-quotas.js';
-import { RoomLinks } from './transport/links/room-links.js';
-import { RoomTopology } from './transport/links/room-topology.js';
-import { RoundTrips } from './transport/links/round-trips.js';
-import { Tunnels } from './transport/tunnels/tunnels.js';
+import { findSpare, getRoomRole, RoomDocuments, type Witnesses } from './state/index.js';
+import {
+  AntiEntropy,
+  ControlPlane,
+  createGossipOverlayEnvironment,
+  PeerClocks,
+  Proposals,
+  RoomLinks,
+  RoomQuotas,
+  RoomTopology,
+  RoundTrips,
+  SignedRecords,
+  Tunnels,
+} from './transport/index.js';
 
 export type RoomComponents = Readonly<ReturnType<typeof createRoomComponents>>;
 

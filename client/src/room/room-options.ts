@@ -8,14 +8,10 @@ import type {
   TunnelMeshFactory,
 } from '../net/index.js';
 import type { NodeHandle, NodeListener } from '../node/index.js';
-import type { Admission } from './members/admission/admission.js';
-import type { StoredMembers } from './members/admission/admitted-members.js';
-import type { StoredTab } from './members/tabs/roster.js';
-import type { RoomDocumentVersion, Signer } from './state/document/signed.js';
-import type { DoneCallback } from './state/done-callback.js';
-import type { ChangeLoader } from './state/replication/change-author.js';
+import type { Admission, StoredMembers, StoredTab } from './members/index.js';
+import type { ChangeLoader, DoneCallback, RoomDocumentVersion, Signer } from './state/index.js';
 import type { PersistedRoomState } from './stored-state.js';
-import type { OverlayLoader } from './transport/control-plane/lazy-overlay.js';
+import type { OverlayLoader } from './transport/index.js';
 
 /**
  * The page environment that a room depends on, in a browser or a simulation. Asynchronous operations use

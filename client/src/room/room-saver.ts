@@ -1,9 +1,6 @@
-import type { AdmittedMembers } from './members/admission/admitted-members.js';
-import type { TabPresenceTracker } from './members/tabs/presence.js';
+import type { AdmittedMembers, TabPresenceTracker } from './members/index.js';
 import type { RoomOptions } from './room-options.js';
-import { createFailureLogger } from './state/done-callback.js';
-import type { RoomDocuments } from './state/replication/room-documents.js';
-import type { Saver } from './state/saver.js';
+import { createFailureLogger, type RoomDocuments, type Saver } from './state/index.js';
 import type { PersistedRoomState } from './stored-state.js';
 
 /** The persisted state that components maintain through their `Saver`. */

@@ -13,7 +13,7 @@ import type {
   TraceScope,
 } from '../api/types.js';
 import { Listeners } from '../net/index.js';
-import type { Quorate } from './api/quorate.js';
+import type { Quorate } from './api/index.js';
 import type { Room } from './room.js';
 
 /**

@@ -5,38 +5,42 @@ import { leftRoomCrashReason } from '../api/availability.js';
 import type { NodeAvailability, RoomInfo } from '../api/types.js';
 import { Listeners } from '../net/index.js';
 import type { NodeHandle } from '../node/index.js';
-import type { GroupReports } from './groups/group-reports.js';
-import type { GroupSync } from './groups/group-sync.js';
-import type { PollAnswers } from './groups/polls/poll-answers.js';
-import type { Admission } from './members/admission/admission.js';
-import { type AdmittedMembers, WaitingList } from './members/admission/admitted-members.js';
-import type { TabPresenceTracker } from './members/tabs/presence.js';
-import type { Reachability } from './members/tabs/reachability.js';
-import type { TabRecord } from './members/tabs/roster.js';
-import { computeSignalingConditions, SignalingPolicy } from './members/tabs/signaling-policy.js';
+import type { GroupReports, GroupSync, PollAnswers } from './groups/index.js';
+import {
+  type Admission,
+  type AdmittedMembers,
+  computeSignalingConditions,
+  type Reachability,
+  SignalingPolicy,
+  type TabPresenceTracker,
+  type TabRecord,
+  WaitingList,
+} from './members/index.js';
 import { MessageRouter } from './message-router.js';
-import type { ByzantineController } from './node/byzantine/byzantine-controller.js';
-import type { TraceExchange } from './observation/trace/trace-exchange.js';
+import type { ByzantineController } from './node/index.js';
+import type { TraceExchange } from './observation/index.js';
 import { createRoomComponents, type RoomComponents } from './room-components.js';
 import type { PageEnvironment, RoomEndReason, RoomOptions } from './room-options.js';
-import { isControl } from './state/changes/change-rules.js';
-import type { DocumentChange } from './state/changes/changes.js';
-import { checkControlPermission, getRoomRole, listSigners } from './state/changes/permissions.js';
 import {
+  type ChangeOptions,
+  checkControlPermission,
+  type DocumentChange,
+  type DoneCallback,
+  describeHostVerification,
+  findSpare,
   getActiveRun,
+  getCurrentKey,
+  getRoomRole,
   getRoomSettings,
+  isControl,
+  listDistrusted,
+  listSigners,
+  logAuthFailures,
   type RoomDocument,
+  type RoomDocumentVersion,
   type RunEntry,
-} from './state/document/document.js';
-import { describeHostVerification } from './state/document/host-key.js';
-import { getCurrentKey, listDistrusted } from './state/document/replaced-keys.js';
-import type { RoomDocumentVersion } from './state/document/signed.js';
-import { findSpare } from './state/document/spares.js';
-import type { DoneCallback } from './state/done-callback.js';
-import { logAuthFailures } from './state/rejections.js';
-import type { ChangeOptions } from './state/replication/document-replica.js';
-import type { NodeAction } from './transport/control-plane/remote-command.js';
-import type { RoomLinks } from './transport/links/room-links.js';
+} from './state/index.js';
+import type { NodeAction, RoomLinks } from './transport/index.js';
 
 /** The interval, in real ms, for anti-entropy with a neighbour and for releasing unused links. */
 const repairIntervalMs = 5_000;

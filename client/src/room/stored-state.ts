@@ -1,13 +1,13 @@
 import * as v from 'valibot';
-import type { StoredPollAnswers } from './groups/polls/stored-answers.js';
-import type { StoredMembers } from './members/admission/admitted-members.js';
-import type { StoredTab } from './members/tabs/roster.js';
-import type { ByzantineRecords } from './node/byzantine/byzantine-records.js';
-import { maxKeptRuns } from './node/data-plane/run-disks.js';
-import { RunIdSchema } from './state/document/run-id.js';
-import type { RoomDocumentVersion } from './state/document/signed.js';
-import type { StoredGroups } from './state/replication/group-report.js';
-import { StoredChangesSchema } from './state/replication/own-changes.js';
+import type { StoredPollAnswers } from './groups/index.js';
+import type { StoredMembers, StoredTab } from './members/index.js';
+import { type ByzantineRecords, maxKeptRuns } from './node/index.js';
+import {
+  type RoomDocumentVersion,
+  RunIdSchema,
+  StoredChangesSchema,
+  type StoredGroups,
+} from './state/index.js';
 
 /** The room state that a tab persists so that it can rejoin after a reload. */
 export type PersistedRoomState = {

@@ -5,7 +5,7 @@ import type { QuorumConfig } from '../cluster/state/membership/voters.js';
 import { combineText, type ProtocolText } from '../protocols/protocol-text.js';
 import type { DisplayedRun, ProtocolView } from '../protocols/protocol-view.js';
 import { getProtocolView } from '../protocols/registry.js';
-import { isDown, type NodeTable } from '../room/observation/nodes/node-table.js';
+import { isDown, type NodeTable } from '../room/observation/index.js';
 import { markUpNodeName } from '../ui/text/sentence.js';
 import type { Stores } from './stores/index.js';
 

@@ -2,8 +2,7 @@ import { getEpochAtIndex, type NodeId, type Observation } from '@quorate/protoco
 import type { NodeSummary } from '../../api/types.js';
 import { requireControl } from '../../cluster/cluster.js';
 import { isNodeIsolated } from '../../cluster/state/membership/member.js';
-import { listClaimants } from '../../room/observation/nodes/leader.js';
-import { findCurrentState } from '../../room/observation/nodes/node-table.js';
+import { findCurrentState, listClaimants } from '../../room/observation/index.js';
 import type { Stage } from '../stage/stage.js';
 import type { LabMove, RoundContext } from './lab.js';
 

@@ -8,8 +8,7 @@ import { QuorateError } from '../../api/error.js';
 import type { ClusterStatus, Command, CrashOptions, NodeInfo, Scene, StartOptions } from '../../api/types.js';
 import { type Cluster, type ClusterControl, requireControl } from '../../cluster/cluster.js';
 import { createLinkCutFaults } from '../../cluster/state/faults/partition-faults.js';
-import { listClaimants } from '../../room/observation/nodes/leader.js';
-import type { NodeKnowledge, NodeTable } from '../../room/observation/nodes/node-table.js';
+import { listClaimants, type NodeKnowledge, type NodeTable } from '../../room/observation/index.js';
 import { without } from './nodes.js';
 import { findQuietestNode } from './quietest-node.js';
 

@@ -14,17 +14,19 @@ import { type SignalingClient, SignalingError } from '../../net/index.js';
 import { createObserverIdentity, type UnclaimedIdentity } from '../../node/index.js';
 import { createNodeIdOwnershipProver, createSigner } from '../../room/browser/signatures.js';
 import type { Room } from '../../room/index.js';
-import type { RoomDocument } from '../../room/state/document/document.js';
-import { signFirstDocumentVersion } from '../../room/state/document/sign-document.js';
-import type { RoomDocumentVersion } from '../../room/state/document/signed.js';
-import { createFailureLogger } from '../../room/state/done-callback.js';
-import { signTicket } from '../../room/upkeep/issue-ticket.js';
+import {
+  createFailureLogger,
+  type RoomDocument,
+  type RoomDocumentVersion,
+  signFirstDocumentVersion,
+} from '../../room/state/index.js';
+import { signTicket } from '../../room/upkeep/index.js';
 import { chosenSpeed } from '../../workbench/setup/speed.js';
 
 /* The parts of a connection that only a spectator or a tab that signs tickets or documents needs. They are not in a student's first download. */
 
-export { ChangeAuthor } from '../../room/state/replication/change-author.js';
-export { issueTicket } from '../../room/upkeep/issue-ticket.js';
+export { ChangeAuthor } from '../../room/state/index.js';
+export { issueTicket } from '../../room/upkeep/index.js';
 
 /** Creates a host's identity and obtains its room code. Takes another key if a room already has that code. */
 export async function createHost(

@@ -1,7 +1,7 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { SignalingClient } from '../../net/index.js';
 import type { RoomSignals } from '../../room/index.js';
-import type { DoneCallback } from '../../room/state/done-callback.js';
+import type { DoneCallback } from '../../room/state/index.js';
 import type { RoomNotice } from '../../workbench/stores/connection.js';
 import { hasWorkerDownloadFailed } from './start-worker.js';
 import { toQuorateError } from './validation.js';

@@ -1,5 +1,5 @@
 import type { ToWorkerMessage } from '../../node/worker/messages.js';
-import { filledClusterSize } from '../../room/state/document/spares.js';
+import { filledClusterSize } from '../../room/state/index.js';
 import { parseRoute } from '../../ui/platform/routes.js';
 import { preloadNextLanguage } from '../../ui/text/language.js';
 import { preloadRoom } from './preload-room.js';

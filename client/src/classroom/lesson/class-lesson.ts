@@ -16,7 +16,7 @@ import type { GroupLessonProgress, LessonInfo, LessonProgress, PollInfo, RoomInf
 import type { Cluster } from '../../cluster/cluster.js';
 import { hasRestarted } from '../../cluster/state/membership/member.js';
 import type { ViewState } from '../../cluster/state/view-state/state.js';
-import { isPollAcceptingAnswers } from '../../room/state/document/poll.js';
+import { isPollAcceptingAnswers } from '../../room/state/index.js';
 import { getCurriculum } from '../curriculum.js';
 import { getAnonymousName, recordPollResult } from '../record/record-poll.js';
 

@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import { playerText } from '../../activities/lesson/text.js';
 import { QuorateError } from '../../api/error.js';
 import type { GroupActivity } from '../../api/types.js';
-import { isPollAcceptingAnswers } from '../../room/state/document/poll.js';
+import { isPollAcceptingAnswers } from '../../room/state/index.js';
 import type { Action } from '../../workbench/actions/action.js';
 import { chosenSpeed } from '../../workbench/setup/speed.js';
 import type { Stores } from '../../workbench/stores/index.js';

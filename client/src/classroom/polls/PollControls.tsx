@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { getChoiceLetter } from '../../activities/lesson/step-text.js';
 import type { PollInfo, PollInput } from '../../api/types.js';
-import { isPollAcceptingAnswers } from '../../room/state/document/poll.js';
+import { isPollAcceptingAnswers } from '../../room/state/index.js';
 import { Button, type ButtonKind } from '../../ui/Button.js';
 import { Menu } from '../../ui/Menu.js';
 import { Sentence } from '../../ui/Sentence.js';

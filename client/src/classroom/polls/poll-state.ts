@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import type { PollInfo, QuorateApi } from '../../api/types.js';
-import { isPollAcceptingAnswers } from '../../room/state/document/poll.js';
+import { isPollAcceptingAnswers } from '../../room/state/index.js';
 import { useSustainedCondition } from '../../ui/hooks/timers.js';
 import { type Stores, useStores } from '../../workbench/stores/index.js';
 import { getRoomInfo, getRoomLesson, getTabs, requireRoom } from '../../workbench/stores/room.js';

@@ -9,14 +9,17 @@ import type {
   NodeSummary,
   SafetyReport,
 } from '../../api/types.js';
-import { EvidenceLog } from '../../room/observation/monitor/evidence-log.js';
-import { type MonitoredRun, SafetyMonitor } from '../../room/observation/monitor/safety-monitor.js';
-import { emptyNodeTable, type NodeTable, reduceOwnTrace } from '../../room/observation/nodes/node-table.js';
 import {
+  EvidenceLog,
+  emptyNodeTable,
   findReportedMembership,
   getObservedStatus,
   listSummaries,
-} from '../../room/observation/nodes/run-status.js';
+  type MonitoredRun,
+  type NodeTable,
+  reduceOwnTrace,
+  SafetyMonitor,
+} from '../../room/observation/index.js';
 import { simulatedRoomCode } from './simulated-run.js';
 
 /** Derives the status, the safety verdicts and the evidence of a simulated run, as a tab does in a room. */

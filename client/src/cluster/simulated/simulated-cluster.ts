@@ -9,8 +9,7 @@ import type {
   SafetyReport,
 } from '../../api/types.js';
 import { yieldToEventLoop } from '../../browser/event-loop.js';
-import { emptyNodeTable, type NodeTable } from '../../room/observation/nodes/node-table.js';
-import { idleStatus } from '../../room/observation/nodes/run-status.js';
+import { emptyNodeTable, idleStatus, type NodeTable } from '../../room/observation/index.js';
 import type { Cluster, ClusterControl, ClusterRewind, RunIdentity } from '../cluster.js';
 import { createControl } from './control.js';
 import type { SimulatedNodes, SimulatedRun } from './simulated-run.js';

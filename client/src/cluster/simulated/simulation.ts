@@ -11,7 +11,7 @@ import {
 import * as v from 'valibot';
 import { QuorateError, stepErrorMessages } from '../../api/error.js';
 import type { ClusterStatus, StartOptions } from '../../api/types.js';
-import { idleStatus } from '../../room/observation/nodes/run-status.js';
+import { idleStatus } from '../../room/observation/index.js';
 import { RunObserver } from './run-observer.js';
 import { type SimulatedNodes, SimulatedRun, simulationStartMs } from './simulated-run.js';
 

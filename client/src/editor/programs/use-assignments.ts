@@ -1,6 +1,6 @@
 import type { Assignment } from '@quorate/grader/assignments';
 import { useEffect, useMemo } from 'preact/hooks';
-import { assignmentCode, loadAssignments } from '../../room/observation/monitor/assignment-check.js';
+import { assignmentCode, loadAssignments } from '../../room/observation/index.js';
 import { language } from '../../ui/text/language.js';
 import { useCommands } from '../../workbench/stores/index.js';
 

@@ -3,7 +3,7 @@ import type { NodeId } from '@quorate/protocols/core';
 import { listCurrentStates } from '../../cluster/state/narration/current-state.js';
 import { withNote } from '../../cluster/state/narration/narration.js';
 import type { TraceRules } from '../../cluster/state/trace-rules.js';
-import { findLeader } from '../../room/observation/nodes/leader.js';
+import { findLeader } from '../../room/observation/index.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
 import { describeSubmission } from '../common/log/describe.js';
 import { logText } from '../common/log/text.js';

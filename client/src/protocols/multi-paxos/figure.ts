@@ -1,5 +1,5 @@
 import type { Detail } from '../../figure/parts/details.js';
-import { findLatestLedEpoch } from '../../room/observation/nodes/leader.js';
+import { findLatestLedEpoch } from '../../room/observation/index.js';
 import {
   countTowardsQuorum,
   countVotes,

@@ -1,6 +1,6 @@
 import { listReachable } from '../../cluster/state/narration/current-state.js';
 import type { KnownNarration } from '../../cluster/state/narration/narration-state.js';
-import { findLeader } from '../../room/observation/nodes/leader.js';
+import { findLeader } from '../../room/observation/index.js';
 import { joinSentences } from '../../ui/text/sentence.js';
 import { ballotFamilyText } from '../common/ballots.text.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline-rules.js';

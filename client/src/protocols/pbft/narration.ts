@@ -7,7 +7,7 @@ import type {
 import { listCurrentStates } from '../../cluster/state/narration/current-state.js';
 import type { KnownNarration } from '../../cluster/state/narration/narration-state.js';
 import type { TraceRules } from '../../cluster/state/trace-rules.js';
-import { findLatestLedEpoch } from '../../room/observation/nodes/leader.js';
+import { findLatestLedEpoch } from '../../room/observation/index.js';
 import type { CommandInVoting } from '../common/log/headline-rules.js';
 import type { NarratedRun } from '../protocol-view.js';
 import { sequencesText } from './text.js';

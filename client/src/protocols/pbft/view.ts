@@ -1,7 +1,7 @@
 import type { QuorumConfig } from '../../cluster/state/membership/voters.js';
 import { findEpoch, listCurrentStates } from '../../cluster/state/narration/current-state.js';
 import type { KnownNarration } from '../../cluster/state/narration/narration-state.js';
-import { findLeader } from '../../room/observation/nodes/leader.js';
+import { findLeader } from '../../room/observation/index.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline-rules.js';
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';

@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/protocols/core';
 import type { QuorumConfig } from '../../cluster/state/membership/voters.js';
 import { findEpoch, listCurrentStates } from '../../cluster/state/narration/current-state.js';
 import type { KnownNarration, Narration } from '../../cluster/state/narration/narration-state.js';
-import { findLatestLedEpoch, findLeader } from '../../room/observation/nodes/leader.js';
+import { findLatestLedEpoch, findLeader } from '../../room/observation/index.js';
 import { joinSentences } from '../../ui/text/sentence.js';
 import { findNodesInRole, type HeadlineRules, type LeaderChange } from '../common/log/headline-rules.js';
 import { hasQuorum } from '../common/quorum.js';

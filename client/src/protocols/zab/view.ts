@@ -2,7 +2,7 @@ import type { Observation } from '@quorate/protocols/core';
 import { listCurrentStates, listReachable } from '../../cluster/state/narration/current-state.js';
 import type { KnownNarration } from '../../cluster/state/narration/narration-state.js';
 import type { NodeView } from '../../cluster/state/view-state/state.js';
-import { listClaimants } from '../../room/observation/nodes/leader.js';
+import { listClaimants } from '../../room/observation/index.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline-rules.js';
 import { createLogView } from '../common/log/view.js';
 import { countSupporters, hasQuorum } from '../common/quorum.js';

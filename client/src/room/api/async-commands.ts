@@ -2,10 +2,8 @@ import type { NodeId } from '@quorate/protocols/core';
 import { getAvailability } from '../../api/availability.js';
 import { QuorateError } from '../../api/error.js';
 import type { Room } from '../room.js';
-import type { DocumentChange } from '../state/changes/changes.js';
-import { isParticipant } from '../state/document/document.js';
-import type { DoneCallback } from '../state/done-callback.js';
-import type { NodeAction } from '../transport/control-plane/remote-command.js';
+import { type DocumentChange, type DoneCallback, isParticipant } from '../state/index.js';
+import type { NodeAction } from '../transport/index.js';
 
 /** How long a new run waits for crashed non-voters to restart, in real ms. They can also join it later. */
 const nonVoterRestartMs = 1_000;

@@ -1,7 +1,7 @@
 import type { Breakpoint } from '@quorate/runtime';
 import type { BreakpointsApi } from '../../api/types.js';
 import { listBreakpointNodes, parseBreakpoint } from '../../api/validation.js';
-import { createSecretRunError, isRunSecret } from '../state/document/breakpoints.js';
+import { createSecretRunError, isRunSecret } from '../state/index.js';
 import { changeRoomDocument, sendNodeCommand } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 

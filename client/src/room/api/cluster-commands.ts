@@ -16,25 +16,24 @@ import type {
 } from '../../api/types.js';
 import { parseSpeed, requireProtocol, validateStepInput, validateVoters } from '../../api/validation.js';
 import type { RequestOutcome } from '../../node/index.js';
-import { findLeader } from '../observation/nodes/leader.js';
-import { getObservedStatus, getRunMembership } from '../observation/nodes/run-status.js';
+import { findLeader, getObservedStatus, getRunMembership } from '../observation/index.js';
 import type { Room } from '../room.js';
-import { assertNothingRunning } from '../state/changes/activity-checks.js';
-import type { DocumentChange } from '../state/changes/changes.js';
 import {
+  assertNothingRunning,
+  type DocumentChange,
   findActiveRun,
+  findSpare,
   HiddenWordSchema,
   isParticipant,
+  LessonProgressSchema,
+  LessonViewSchema,
   PresetValuesSchema,
   type RunEntry,
+  spareNames,
   studentPermissionLevels,
-} from '../state/document/document.js';
-import { LessonProgressSchema, LessonViewSchema } from '../state/document/lesson.js';
-import { findSpare, spareNames } from '../state/document/spares.js';
-import type { NodeAction } from '../transport/control-plane/remote-command.js';
-import { buildNewRunEntry } from '../upkeep/runs/new-run.js';
-import { isFreeCluster } from '../upkeep/runs/table-voters.js';
-import { listLinkedSpares, requestSpares } from '../upkeep/spares/request-spares.js';
+} from '../state/index.js';
+import type { NodeAction } from '../transport/index.js';
+import { buildNewRunEntry, isFreeCluster, listLinkedSpares, requestSpares } from '../upkeep/index.js';
 import {
   changeRoomDocument,
   promisify,

@@ -1,4 +1,4 @@
-import { readClusterStatus } from '../upkeep/runs/status.js';
+import { readClusterStatus } from '../upkeep/index.js';
 import { RoomBreakpointsApi } from './breakpoints.js';
 import { RoomByzantineApi } from './byzantine.js';
 import { ClusterCommands } from './cluster-commands.js';

@@ -1,5 +1,5 @@
 import type { QuorateApi } from '../../api/types.js';
-import { createLessonRuleError } from '../state/changes/permissions.js';
+import { createLessonRuleError } from '../state/index.js';
 import type { Quorate } from './quorate.js';
 
 /** The methods that cannot disturb a lesson or a lab. */

@@ -17,13 +17,21 @@ import type {
 } from '../../api/types.js';
 import { checkProtocolOptions, requireProtocol } from '../../api/validation.js';
 import type { Room } from '../room.js';
-import { requireGroupWork } from '../state/changes/activity-checks.js';
-import { type DocumentChangeKind, DocumentChangeSchema } from '../state/changes/changes.js';
-import { GroupAnswerSchema } from '../state/document/group-work.js';
-import { findSpare } from '../state/document/spares.js';
-import { startGroupRun } from '../upkeep/runs/new-run.js';
-import { isFreeCluster, listActiveServers, listPeople } from '../upkeep/runs/table-voters.js';
-import { listStudents, seemsToHaveSeat } from '../upkeep/seat-claims.js';
+import {
+  type DocumentChangeKind,
+  DocumentChangeSchema,
+  findSpare,
+  GroupAnswerSchema,
+  requireGroupWork,
+} from '../state/index.js';
+import {
+  isFreeCluster,
+  listActiveServers,
+  listPeople,
+  listStudents,
+  seemsToHaveSeat,
+  startGroupRun,
+} from '../upkeep/index.js';
 import { changeRoomDocument, promisify, restartCrashedNodesForNewRun } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 

@@ -1,10 +1,9 @@
 import { signalingLimits } from '@quorate/runtime/wire';
 import { QuorateError } from '../../api/error.js';
 import type { MembersApi, TabInfo } from '../../api/types.js';
-import { checkDisplayName, normalizeNameForComparison } from '../members/tabs/names.js';
+import { checkDisplayName, normalizeNameForComparison } from '../members/index.js';
 import type { Room } from '../room.js';
-import type { DocumentChange } from '../state/changes/changes.js';
-import { getCurrentKey } from '../state/document/replaced-keys.js';
+import { type DocumentChange, getCurrentKey } from '../state/index.js';
 import { changeRoomDocument } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 

@@ -3,7 +3,7 @@ import { QuorateError } from '../../api/error.js';
 import { maxReplyLength } from '../../api/limits.js';
 import type { PollInput, PollsApi } from '../../api/polls.js';
 import type { Room } from '../room.js';
-import { checkChoice, type Poll, PollContentSchema, RepliesSchema } from '../state/document/poll.js';
+import { checkChoice, type Poll, PollContentSchema, RepliesSchema } from '../state/index.js';
 import { changeRoomDocument, promisify } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 

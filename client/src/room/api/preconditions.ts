@@ -1,7 +1,11 @@
 import { QuorateError } from '../../api/error.js';
 import type { Room } from '../room.js';
-import { createPermissionDeniedError } from '../state/changes/permissions.js';
-import { findActiveRun, type RoomDocument, type RunEntry } from '../state/document/document.js';
+import {
+  createPermissionDeniedError,
+  findActiveRun,
+  type RoomDocument,
+  type RunEntry,
+} from '../state/index.js';
 
 export type RoomWithDocument = { readonly room: Room; readonly document: RoomDocument };
 

@@ -15,12 +15,14 @@ import type {
   SafetyReport,
 } from '../../api/types.js';
 import type { Room } from '../room.js';
-import { checkDocumentChangePermission } from '../state/changes/change-rules.js';
-import { createPermissionDeniedError } from '../state/changes/permissions.js';
-import { getCurrentKey } from '../state/document/replaced-keys.js';
-import { findSpare, listSpares } from '../state/document/spares.js';
-import { readClusterStatus } from '../upkeep/runs/status.js';
-import type { startUpkeep } from '../upkeep/upkeep.js';
+import {
+  checkDocumentChangePermission,
+  createPermissionDeniedError,
+  findSpare,
+  getCurrentKey,
+  listSpares,
+} from '../state/index.js';
+import { readClusterStatus, type startUpkeep } from '../upkeep/index.js';
 import type { Commands, createCommands } from './commands.js';
 import { RoomApiPreconditions } from './preconditions.js';
 

@@ -14,7 +14,7 @@ import {
 import type { Command, Json } from '../../api/types.js';
 import { requireProtocol } from '../../api/validation.js';
 import type { Room } from '../room.js';
-import { nodeRunsServer, type RunEntry } from '../state/document/document.js';
+import { nodeRunsServer, type RunEntry } from '../state/index.js';
 import { promisify, sendNodeCommand } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 

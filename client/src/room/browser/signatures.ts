@@ -2,7 +2,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { encodeMembershipChallenge, type MembershipProof } from '@quorate/runtime/wire';
 import type { MeshIdentityProvider, SignatureVerifier } from '../../net/index.js';
 import { deriveNodeId, type UnclaimedIdentity, verifySignature } from '../../node/index.js';
-import type { Signer } from '../state/document/signed.js';
+import type { Signer } from '../state/index.js';
 
 /**
  * Adapts the browser's signature verification to the room's callback interface. An error counts as an invalid

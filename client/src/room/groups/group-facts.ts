@@ -1,10 +1,15 @@
 import { QuorateError } from '../../api/error.js';
 import type { GroupAnswer } from '../../api/types.js';
-import { findAssignedLab, listClosedQuestions } from '../state/document/group-document.js';
-import { addAnswer, addSolvedRounds } from '../state/document/member-record.js';
-import { createFailureLogger, type DoneCallback } from '../state/done-callback.js';
-import type { Saver } from '../state/saver.js';
-import type { RoomServices } from '../transport/control-plane/control-plane.js';
+import {
+  addAnswer,
+  addSolvedRounds,
+  createFailureLogger,
+  type DoneCallback,
+  findAssignedLab,
+  listClosedQuestions,
+  type Saver,
+} from '../state/index.js';
+import type { RoomServices } from '../transport/index.js';
 
 type Dependencies = Pick<RoomServices, 'self' | 'document' | 'quotas'> & { readonly saver: Saver<object> };
 

@@ -1,15 +1,8 @@
 import { maxCounter, type NodeId } from '@quorate/protocols/core';
 import { Throttle } from '@quorate/runtime/util';
 import type { GroupInfo, GroupReport } from '../../api/types.js';
-import { listSigners } from '../state/changes/permissions.js';
-import type { GroupKey } from '../state/document/group-document.js';
-import { getGeneration } from '../state/document/group-generation.js';
-import type { StoredGroups } from '../state/replication/group-report.js';
-import type { Saver } from '../state/saver.js';
-import type { AntiEntropy } from '../transport/control-plane/anti-entropy.js';
-import type { RoomServices } from '../transport/control-plane/control-plane.js';
-import type { ControlMessage } from '../transport/control-plane/messages.js';
-import type { RoomLinks } from '../transport/links/room-links.js';
+import { type GroupKey, getGeneration, listSigners, type Saver, type StoredGroups } from '../state/index.js';
+import type { AntiEntropy, ControlMessage, RoomLinks, RoomServices } from '../transport/index.js';
 import type { GroupSync } from './group-sync.js';
 
 /** The interval at which a group's report is compared with the last one sent, in real ms. */

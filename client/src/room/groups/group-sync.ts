@@ -2,15 +2,19 @@ import type { NodeId } from '@quorate/protocols/core';
 import { isWorkingLinkState } from '../../api/availability.js';
 import type { CurrentGroup } from '../../api/types.js';
 import { Listeners } from '../../net/index.js';
-import { chooseActingTabs } from '../members/tabs/acting-tab.js';
-import { getRoomRole, isController, listSigners } from '../state/changes/permissions.js';
-import { isSameGroup } from '../state/document/group-document.js';
-import { findSpare, listGroupNodes } from '../state/document/spares.js';
-import { createFailureLogger } from '../state/done-callback.js';
-import { hashText } from '../state/hash-text.js';
-import type { GroupDocumentReplica } from '../state/replication/group-replica.js';
-import type { RoomServices } from '../transport/control-plane/control-plane.js';
-import type { ControlMessage } from '../transport/control-plane/messages.js';
+import { chooseActingTabs } from '../members/index.js';
+import {
+  createFailureLogger,
+  findSpare,
+  type GroupDocumentReplica,
+  getRoomRole,
+  hashText,
+  isController,
+  isSameGroup,
+  listGroupNodes,
+  listSigners,
+} from '../state/index.js';
+import type { ControlMessage, RoomServices } from '../transport/index.js';
 
 /**
  * How long a member waits for the other members' documents before it relies on its own, in real ms: if none of

@@ -1,11 +1,15 @@
 import { hasPendingRequest, maxToleratedCrashes, type Observation } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import type { AnswerTally, GroupAnswer, GroupReport, GroupRunReport } from '../../api/types.js';
-import { findCurrentState, type NodeTable, type StateEvent } from '../observation/nodes/node-table.js';
-import { getObservedStatus, getRunMembership } from '../observation/nodes/run-status.js';
+import {
+  findCurrentState,
+  getObservedStatus,
+  getRunMembership,
+  type NodeTable,
+  type StateEvent,
+} from '../observation/index.js';
 import type { Room } from '../room.js';
-import { isRunSecret } from '../state/document/breakpoints.js';
-import type { RunEntry } from '../state/document/document.js';
+import { isRunSecret, type RunEntry } from '../state/index.js';
 
 type Condition = keyof GroupReport['durationsMs'];
 

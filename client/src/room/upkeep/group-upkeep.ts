@@ -5,10 +5,13 @@ import { addToStudyGroup, dealToGroups } from '../../api/assign-seats.js';
 import { QuorateError } from '../../api/error.js';
 import { findGroupOf, formsStudyGroup, isSeatingFixed } from '../../api/seating.js';
 import type { Room } from '../room.js';
-import { checkDocumentChangePermission } from '../state/changes/change-rules.js';
-import type { DocumentChange } from '../state/changes/changes.js';
-import { getCurrentKey } from '../state/document/replaced-keys.js';
-import { isListExtensible, maxCoHosts } from '../state/document/signed.js';
+import {
+  checkDocumentChangePermission,
+  type DocumentChange,
+  getCurrentKey,
+  isListExtensible,
+  maxCoHosts,
+} from '../state/index.js';
 import { listPossibleSeats, listStudents } from './seat-claims.js';
 
 const checkEveryMs = 250;

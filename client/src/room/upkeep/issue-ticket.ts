@@ -12,7 +12,7 @@ import {
   type Ticket,
 } from '@quorate/runtime/wire';
 import type { Room } from '../room.js';
-import type { Signer } from '../state/document/signed.js';
+import type { Signer } from '../state/index.js';
 
 /** Signs a ticket for the policy's epoch. Calls `done` with null if signing fails. */
 export function signTicket(

@@ -2,8 +2,7 @@ import type { NodeId } from '@quorate/protocols/core';
 import { Throttle } from '@quorate/runtime/util';
 import { haveSameRules } from '@quorate/runtime/wire';
 import type { Room } from '../room.js';
-import { listSigners } from '../state/changes/permissions.js';
-import { findSpare } from '../state/document/spares.js';
+import { findSpare, listSigners } from '../state/index.js';
 
 const checkEveryMs = 1_000;
 /** How long people wait for the others to wake up before they continue without them, in real ms. */

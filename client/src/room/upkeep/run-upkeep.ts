@@ -4,19 +4,25 @@ import { Throttle } from '@quorate/runtime/util';
 import { QuorateError } from '../../api/error.js';
 import { findVoterSetWithoutMajority, isLinkCut } from '../../api/majorities.js';
 import { findGroupOf } from '../../api/seating.js';
-import { findLeader } from '../observation/nodes/leader.js';
-import type { NodeTable } from '../observation/nodes/node-table.js';
 import {
+  findLeader,
   getObservedStatus,
   getRunMembership,
   listSummaries,
+  type NodeTable,
   type ObservedMembership,
-} from '../observation/nodes/run-status.js';
+} from '../observation/index.js';
 import type { Room } from '../room.js';
-import type { DocumentChange } from '../state/changes/changes.js';
-import type { RoomDocument, RunEntry } from '../state/document/document.js';
-import { countSpares, findSpare, listSpares } from '../state/document/spares.js';
-import { catchQuorateError, type DoneCallback } from '../state/done-callback.js';
+import {
+  catchQuorateError,
+  countSpares,
+  type DocumentChange,
+  type DoneCallback,
+  findSpare,
+  listSpares,
+  type RoomDocument,
+  type RunEntry,
+} from '../state/index.js';
 import { startGroupRun } from './runs/new-run.js';
 import {
   chooseHolder,

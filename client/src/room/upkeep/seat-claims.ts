@@ -1,7 +1,7 @@
 import type { GroupWork, SeatClaim } from '../../api/groups.js';
 import { findGroupOf, formsStudyGroup } from '../../api/seating.js';
 import type { TabInfo } from '../../api/types.js';
-import { normalizeNameForComparison } from '../members/tabs/names.js';
+import { normalizeNameForComparison } from '../members/index.js';
 import type { Room } from '../room.js';
 
 export function findClaim({ claims }: GroupWork, node: string): SeatClaim | undefined {

@@ -5,17 +5,17 @@ import { Throttle } from '@quorate/runtime/util';
 import { getCommandWaitReason } from '../../api/majorities.js';
 import { formsStudyGroup } from '../../api/seating.js';
 import type { SafetyReport } from '../../api/types.js';
-import { listAgreementViolations, SafetyMonitor } from '../observation/monitor/safety-monitor.js';
+import { listAgreementViolations, SafetyMonitor } from '../observation/index.js';
 import type { Room } from '../room.js';
 import {
   countChangesBySigner,
+  listDistrusted,
   nodeRunsServer,
   type RoomDocument,
+  type RoomDocumentVersion,
   type RunEntry,
-} from '../state/document/document.js';
-import { listDistrusted } from '../state/document/replaced-keys.js';
-import type { RoomDocumentVersion } from '../state/document/signed.js';
-import { maxRequestedRecords } from '../transport/control-plane/messages.js';
+} from '../state/index.js';
+import { maxRequestedRecords } from '../transport/index.js';
 import { GroupReportBuilder } from './group-report-builder.js';
 import { maintainGroups } from './group-upkeep.js';
 import { QuorumWatchdog } from './quorum-watchdog.js';

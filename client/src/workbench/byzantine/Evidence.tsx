@@ -6,7 +6,7 @@ import {
   type EvidenceRow,
   parseEquivocationPosition,
 } from '../../cluster/state/faults/evidence.js';
-import { findLeader } from '../../room/observation/nodes/leader.js';
+import { findLeader } from '../../room/observation/index.js';
 import { Button } from '../../ui/Button.js';
 import { saveJson } from '../../ui/platform/save.js';
 import { redact } from '../../ui/redaction/redact.js';

@@ -7,7 +7,7 @@ import { localToClusterTime } from '../../cluster/state/view-state/clock.js';
 import { findSentContent } from '../../cluster/state/view-state/log-entries.js';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import type { ExplainedSentence, NarratedRun, Progress } from '../../protocols/protocol-view.js';
-import { findLeader } from '../../room/observation/nodes/leader.js';
+import { findLeader } from '../../room/observation/index.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { joinSentences } from '../../ui/text/sentence.js';
 import { type Announcement, listAnnouncements } from '../announcements.js';

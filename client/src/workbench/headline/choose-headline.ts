@@ -5,7 +5,7 @@ import { isRunActive } from '../../cluster/cluster.js';
 import { findLatestSubmission, findSubmissionMs } from '../../cluster/state/narration/current-state.js';
 import type { CutLinks } from '../../cluster/state/timeline/timeline-events.js';
 import type { DisplayedRun, Episode, NarratedRun } from '../../protocols/protocol-view.js';
-import type { KnownNode } from '../../room/observation/nodes/node-table.js';
+import type { KnownNode } from '../../room/observation/index.js';
 import { usePeriodicRerender } from '../../ui/hooks/timers.js';
 import { joinSentences } from '../../ui/text/sentence.js';
 import { features, type HeadlineText } from '../feature.js';

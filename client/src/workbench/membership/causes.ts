@@ -4,7 +4,7 @@ import { type Cluster, isRunActive, supportsReconfiguration } from '../../cluste
 import { minVoters } from '../../cluster/state/membership/voters.js';
 import type { ExplainedSentence, NarratedRun } from '../../protocols/protocol-view.js';
 import { getProtocolName } from '../../protocols/registry.js';
-import { findLeader } from '../../room/observation/nodes/leader.js';
+import { findLeader } from '../../room/observation/index.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { type Cause, listNames } from '../headline/causes.js';
 import type { Stores } from '../stores/index.js';

@@ -2,7 +2,7 @@ import type { InvariantVerdict } from '@quorate/checkers/traces';
 import type { EquivocationEvidence as EvidencePiece, SafetyReport } from '../../api/types.js';
 import { getAccusedNodes } from '../../cluster/state/faults/evidence.js';
 import { type DisplayClock, eventToLocalTime } from '../../cluster/state/view-state/clock.js';
-import { listAgreementViolations } from '../../room/observation/monitor/safety-monitor.js';
+import { listAgreementViolations } from '../../room/observation/index.js';
 import type { Stores } from '../stores/index.js';
 import { getRoomInfo } from '../stores/room.js';
 import { safetyText } from './text.js';

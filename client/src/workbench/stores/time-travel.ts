@@ -9,7 +9,7 @@ import {
 } from '../../cluster/state/view-state/clock.js';
 import type { RecordedItem, TraceRecording } from '../../cluster/state/view-state/recording.js';
 import type { ViewState } from '../../cluster/state/view-state/state.js';
-import type { NodeTable } from '../../room/observation/nodes/node-table.js';
+import type { NodeTable } from '../../room/observation/index.js';
 
 /**
  * The state of the cluster at an earlier time. That time is given twice: on this tab's wall clock and on the

@@ -14,7 +14,7 @@ import { localToClusterTime } from '../../cluster/state/view-state/clock.js';
 import type { TraceRecording } from '../../cluster/state/view-state/recording.js';
 import type { MultiRunEventBatch, RunViews } from '../../cluster/state/view-state/reduce-runs.js';
 import { emptyViewState, maxRecordedItems, type ViewState } from '../../cluster/state/view-state/state.js';
-import type { NodeKnowledge, NodeTable } from '../../room/observation/nodes/node-table.js';
+import type { NodeKnowledge, NodeTable } from '../../room/observation/index.js';
 import { FrameRateLimiter } from '../../ui/frame-rate-limiter.js';
 import { ErrorGuard } from '../../ui/platform/error-guard.js';
 import { TimeTravel } from './time-travel.js';

@@ -1,6 +1,6 @@
 import { isSeatingFixed } from '../../../api/seating.js';
 import type { GroupWork } from '../../../api/types.js';
-import { findClaim } from '../../../room/upkeep/seat-claims.js';
+import { findClaim } from '../../../room/upkeep/index.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
 import { useRoom, useStores } from '../../../workbench/stores/index.js';
 import { canManageRoom, getHostName, getOwnGroup } from '../../../workbench/stores/room.js';

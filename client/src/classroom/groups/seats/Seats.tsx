@@ -5,7 +5,7 @@ import {
   findReturningStudent,
   listPossibleSeats,
   seemsToHaveSeat,
-} from '../../../room/upkeep/seat-claims.js';
+} from '../../../room/upkeep/index.js';
 import { type Action, ActionButton, controlRoom } from '../../../workbench/actions/action.js';
 import { type Stores, useStores } from '../../../workbench/stores/index.js';
 import {

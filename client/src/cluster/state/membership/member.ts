@@ -4,8 +4,7 @@ import { isTabResponding } from '../../../api/availability.js';
 import type { CrashedNode } from '../../../api/lessons.js';
 import { getLinkPathBetween } from '../../../api/link-paths.js';
 import type { ActiveFault, ByzantineBehaviourName, LinkPath, NodeInfo } from '../../../api/types.js';
-import { findLeader } from '../../../room/observation/nodes/leader.js';
-import type { NodeTable } from '../../../room/observation/nodes/node-table.js';
+import { findLeader, type NodeTable } from '../../../room/observation/index.js';
 import type { NodeView, ViewState } from '../view-state/state.js';
 
 /**

@@ -1,6 +1,6 @@
 import type { NodeId, Observation } from '@quorate/protocols/core';
 import { formatValueText } from '@quorate/runtime/store';
-import { isDown } from '../../../room/observation/nodes/node-table.js';
+import { isDown } from '../../../room/observation/index.js';
 import { parseCommand } from '../parse-command.js';
 import { summarizeCommand } from './command-entry.js';
 import type { KnownNarration, Narration } from './narration-state.js';

@@ -1,6 +1,6 @@
 import type { Epoch, Index, NodeId } from '@quorate/protocols/core';
 import type { InternalLogEntryKind, TraceEvent } from '@quorate/runtime/trace';
-import type { KnownNode, NodeKnowledge, NodeTable } from '../../../room/observation/nodes/node-table.js';
+import type { KnownNode, NodeKnowledge, NodeTable } from '../../../room/observation/index.js';
 import type { CutLinks, TimelineEvent } from '../timeline/timeline-events.js';
 import type { CommandLogEntry } from './command-entry.js';
 import type { AcceptedProposals } from './proposals.js';

@@ -1,11 +1,6 @@
 import { isLeader, type NodeId, serverInstanceName } from '@quorate/protocols/core';
 import type { TraceEvent } from '@quorate/runtime/trace';
-import {
-  isDown,
-  type NodeInput,
-  type NodeKnowledge,
-  reduceNodes,
-} from '../../../room/observation/nodes/node-table.js';
+import { isDown, type NodeInput, type NodeKnowledge, reduceNodes } from '../../../room/observation/index.js';
 import {
   type EventTime,
   markLeadershipEnded,

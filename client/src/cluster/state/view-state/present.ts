@@ -1,4 +1,4 @@
-import { isLater, type NodeTable } from '../../../room/observation/nodes/node-table.js';
+import { isLater, type NodeTable } from '../../../room/observation/index.js';
 import { isSilentOutage } from '../narration/current-state.js';
 import { applyNodeInput } from '../narration/narration.js';
 import type { Narration } from '../narration/narration-state.js';

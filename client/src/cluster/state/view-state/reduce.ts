@@ -7,7 +7,7 @@ import {
   serverInstanceName,
 } from '@quorate/protocols/core';
 import type { TraceEvent } from '@quorate/runtime/trace';
-import { isDown, isLater } from '../../../room/observation/nodes/node-table.js';
+import { isDown, isLater } from '../../../room/observation/index.js';
 import { applyNodeInput, applyTraceEvent } from '../narration/narration.js';
 import type { TraceRules } from '../trace-rules.js';
 import { type DisplayClock, eventToLocalTime, localToClusterTime, maxSegments } from './clock.js';

@@ -5,7 +5,7 @@ import type {
   MessageId,
   MessageLossReason,
 } from '@quorate/runtime/trace';
-import type { NodeKnowledge } from '../../../room/observation/nodes/node-table.js';
+import type { NodeKnowledge } from '../../../room/observation/index.js';
 import { emptyNarration, type Narration } from '../narration/narration-state.js';
 import { createDisplayClock, type DisplayClock } from './clock.js';
 import type { DeliveriesByNode, SpreadByBroadcast } from './deliveries.js';

@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/protocols/core';
 import type { TrackedBroadcast } from '../../../cluster/state/narration/narration-state.js';
 import { clusterToLocalTime, eventToLocalTime } from '../../../cluster/state/view-state/clock.js';
 import type { ViewState } from '../../../cluster/state/view-state/state.js';
-import { isLater } from '../../../room/observation/nodes/node-table.js';
+import { isLater } from '../../../room/observation/index.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import type { Episode, NarratedRun, Progress } from '../../protocol-view.js';
 import { type BroadcastText, broadcastText } from './text.js';

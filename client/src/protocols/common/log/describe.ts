@@ -15,8 +15,12 @@ import { isReportedAsRetry } from '../../../cluster/state/narration/log-entries.
 import type { KnownNarration } from '../../../cluster/state/narration/narration-state.js';
 import type { TimelineEvent } from '../../../cluster/state/timeline/timeline-events.js';
 import { localToClusterTime } from '../../../cluster/state/view-state/clock.js';
-import { findLatestLedEpoch, findLeader, listClaimants } from '../../../room/observation/nodes/leader.js';
-import { findCurrentState } from '../../../room/observation/nodes/node-table.js';
+import {
+  findCurrentState,
+  findLatestLedEpoch,
+  findLeader,
+  listClaimants,
+} from '../../../room/observation/index.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
 import { joinSentences } from '../../../ui/text/sentence.js';
 import type { ConsensusText } from '../../protocol-text.js';

@@ -2,23 +2,28 @@ import type { NodeId } from '@quorate/protocols/core';
 import { QuorateError, type QuorateErrorCode } from '../../../api/error.js';
 import type { PollInfo } from '../../../api/types.js';
 import type { Listeners } from '../../../net/index.js';
-import type { OwnRecord } from '../../members/tabs/own-record.js';
-import type { Reachability } from '../../members/tabs/reachability.js';
-import { maxTabs, type Roster, type TabRecord } from '../../members/tabs/roster.js';
-import type { RemoteCommands } from '../../node/remote-commands/remote-commands.js';
-import type { GroupState } from '../../state/document/document.js';
+import {
+  maxTabs,
+  type OwnRecord,
+  type Reachability,
+  type Roster,
+  type TabRecord,
+} from '../../members/index.js';
+import type { RemoteCommands } from '../../node/index.js';
 import {
   checkChoice,
+  createFailureLogger,
+  type DoneCallback,
+  findSpare,
+  type GroupState,
   getPollQuestion,
   isPollAcceptingAnswers,
   listGroupPollAnswers,
   type Poll,
   type PollAnswer,
-} from '../../state/document/poll.js';
-import { findSpare } from '../../state/document/spares.js';
-import { createFailureLogger, type DoneCallback } from '../../state/done-callback.js';
-import type { RoomDocuments } from '../../state/replication/room-documents.js';
-import type { Saver } from '../../state/saver.js';
+  type RoomDocuments,
+  type Saver,
+} from '../../state/index.js';
 import type { GroupFacts } from '../group-facts.js';
 import { emptyStoredAnswers, type StoredPollAnswers } from './stored-answers.js';
 

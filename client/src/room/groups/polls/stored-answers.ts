@@ -1,7 +1,7 @@
 import { CounterSchema } from '@quorate/protocols/core';
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
-import { maxTabs } from '../../members/tabs/roster.js';
+import { maxTabs } from '../../members/index.js';
 
 const ChoicesSchema = v.pipe(
   v.array(v.object({ node: NodeIdSchema, choice: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) })),

@@ -11,7 +11,7 @@ import {
   type Ticket,
 } from '@quorate/runtime/wire';
 import { Listeners, type SignatureVerifier } from '../../../net/index.js';
-import { verifyDocumentSignatures } from '../../state/document/signed.js';
+import { verifyDocumentSignatures } from '../../state/index.js';
 
 const maxCachedTickets = 2 * signalingLimits.maxMembers;
 

@@ -10,7 +10,7 @@ import {
 import * as v from 'valibot';
 import type { RoomInfo } from '../../../api/types.js';
 import type { Scheduler } from '../../../net/index.js';
-import type { RoomDocuments } from '../../state/replication/room-documents.js';
+import type { RoomDocuments } from '../../state/index.js';
 import type { Roster } from '../tabs/roster.js';
 import type { Admission } from './admission.js';
 

@@ -1,7 +1,7 @@
 import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
 import type { Mesh, MeshIdentityProvider, Scheduler } from '../../../net/index.js';
 import { Listeners } from '../../../net/index.js';
-import type { RoomDocuments } from '../../state/replication/room-documents.js';
+import type { RoomDocuments } from '../../state/index.js';
 import type { Reachability } from './reachability.js';
 import { minLinksPerTab, unusedLinkLingerMs } from './reachability.js';
 import type { ProjectorField, Roster, TabRecord } from './roster.js';

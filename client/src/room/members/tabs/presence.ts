@@ -11,10 +11,16 @@ import type {
 import type { LinkInfo } from '../../../net/index.js';
 import { Listeners } from '../../../net/index.js';
 import { deriveNodeId } from '../../../node/index.js';
-import { getRoomRole, isRemovedFromRoom } from '../../state/changes/permissions.js';
-import { findActiveRunForNode, listClaimants } from '../../state/document/document.js';
-import { getCurrentKey } from '../../state/document/replaced-keys.js';
-import { findSpare, listGroupNodes, spareNames } from '../../state/document/spares.js';
+import {
+  findActiveRunForNode,
+  findSpare,
+  getCurrentKey,
+  getRoomRole,
+  isRemovedFromRoom,
+  listGroupNodes,
+  listSeatClaimants,
+  spareNames,
+} from '../../state/index.js';
 import { assignUniqueNames } from './names.js';
 import { OwnRecord, type OwnRecordDependencies } from './own-record.js';
 import {
@@ -117,7 +123,7 @@ export class TabPresenceTracker {
       listsAll ||
       reachability.isInScope(id) ||
       isTeacher(id) ||
-      listClaimants(version?.document).includes(id) ||
+      listSeatClaimants(version?.document).includes(id) ||
       document.ownRun?.servers.includes(id) === true;
     const linkOf = this.#context.mesh.links();
     return this.roster

@@ -3,7 +3,7 @@ import type { Member } from '@quorate/runtime/wire';
 import { isWorkingLinkState } from '../../../api/availability.js';
 import type { RoomInfo } from '../../../api/types.js';
 import { type LinkDownReason, type LinkInfo, type Mesh, SLOW_ROUND_TRIP_MS } from '../../../net/index.js';
-import type { RoomDocuments } from '../../state/replication/room-documents.js';
+import type { RoomDocuments } from '../../state/index.js';
 import { chooseActingTabs } from './acting-tab.js';
 import { maxClosedPages, maxTabs, type Roster, type TabRecord } from './roster.js';
 

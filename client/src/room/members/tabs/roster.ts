@@ -2,7 +2,7 @@ import { CounterSchema, compareIds, type NodeId } from '@quorate/protocols/core'
 import { NodeIdSchema, TicketSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { Listeners } from '../../../net/index.js';
-import { RunIdSchema } from '../../state/document/run-id.js';
+import { RunIdSchema } from '../../state/index.js';
 import { CopiedBytesSchema, SignedBroadcastSchema } from './signed-broadcast.js';
 
 /** Maximum number of tabs remembered in a room, including closed ones. Tabs that left are evicted first. */

@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { isWorkingLinkState } from '../../../api/availability.js';
 import type { LinkInfo } from '../../../net/index.js';
-import type { RoomDocument } from '../../state/document/document.js';
+import type { RoomDocument } from '../../state/index.js';
 import type { Reachability } from './reachability.js';
 
 /**

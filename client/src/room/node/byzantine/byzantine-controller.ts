@@ -13,16 +13,19 @@ import { QuorateError } from '../../../api/error.js';
 import type { StudentTask } from '../../../api/lessons.js';
 import type { ByzantineNodeInfo } from '../../../api/types.js';
 import { FairTaskQueue, type Listeners } from '../../../net/index.js';
-import { checkByzantinePermission, checkLessonRules, isController } from '../../state/changes/permissions.js';
-import { createSecretRunError, isRunSecret } from '../../state/document/breakpoints.js';
 import {
+  checkByzantinePermission,
+  checkLessonRules,
+  createSecretRunError,
+  type DoneCallback,
   findActiveRun,
   getActiveRun,
+  isController,
+  isRunSecret,
   type RoomDocument,
   type RunEntry,
-} from '../../state/document/document.js';
-import type { DoneCallback } from '../../state/done-callback.js';
-import type { ByzantineCommand } from '../../transport/control-plane/remote-command.js';
+} from '../../state/index.js';
+import type { ByzantineCommand } from '../../transport/index.js';
 import { type ByzantineRecord, ByzantineRecordStore, type ByzantineSaver } from './byzantine-records.js';
 import {
   addByzantineStrategy,

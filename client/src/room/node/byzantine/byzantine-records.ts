@@ -3,9 +3,7 @@ import { byzantineSpecSchema } from '@quorate/runtime/faults';
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import type { Listeners } from '../../../net/index.js';
-import { RunIdSchema } from '../../state/document/run-id.js';
-import { createFailureLogger, type DoneCallback } from '../../state/done-callback.js';
-import type { Saver } from '../../state/saver.js';
+import { createFailureLogger, type DoneCallback, RunIdSchema, type Saver } from '../../state/index.js';
 
 /** Maximum number of Byzantine behaviour records that a tab stores, across all runs. */
 const maxByzantineRecords = 256;

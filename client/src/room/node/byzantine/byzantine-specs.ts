@@ -7,7 +7,7 @@ import {
   getSupportedStrategies,
 } from '@quorate/runtime/faults';
 import { QuorateError } from '../../../api/error.js';
-import type { RunEntry } from '../../state/document/document.js';
+import type { RunEntry } from '../../state/index.js';
 
 /** Returns an error if `node` cannot use this Byzantine strategy in the run, or null if it can. */
 export function checkByzantineStrategy(

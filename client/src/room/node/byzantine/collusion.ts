@@ -1,7 +1,6 @@
 import type { NodeId, RunId } from '@quorate/protocols/core';
-import type { RunEntry } from '../../state/document/document.js';
-import type { DoneCallback } from '../../state/done-callback.js';
-import type { ByzantineCommand } from '../../transport/control-plane/remote-command.js';
+import type { DoneCallback, RunEntry } from '../../state/index.js';
+import type { ByzantineCommand } from '../../transport/index.js';
 import { listPublicColluders } from './byzantine-specs.js';
 
 export type SendByzantineCommand = (node: NodeId, command: ByzantineCommand, done: DoneCallback) => void;

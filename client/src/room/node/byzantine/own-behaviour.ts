@@ -2,13 +2,18 @@ import type { NodeId, RunId } from '@quorate/protocols/core';
 import { addManualChoice, type ByzantineSpec, type ManualChoice } from '@quorate/runtime/faults';
 import { createNotPlayerError, QuorateError } from '../../../api/error.js';
 import type { NodeSettings } from '../../../node/index.js';
-import type { Reachability } from '../../members/tabs/reachability.js';
-import { isController, listControllers } from '../../state/changes/permissions.js';
-import { isRunSecret } from '../../state/document/breakpoints.js';
-import { findActiveRun, getActiveRun, type RunEntry } from '../../state/document/document.js';
-import type { DoneCallback } from '../../state/done-callback.js';
-import type { RoomDocuments } from '../../state/replication/room-documents.js';
-import type { ByzantineCommand } from '../../transport/control-plane/remote-command.js';
+import type { Reachability } from '../../members/index.js';
+import {
+  type DoneCallback,
+  findActiveRun,
+  getActiveRun,
+  isController,
+  isRunSecret,
+  listControllers,
+  type RoomDocuments,
+  type RunEntry,
+} from '../../state/index.js';
+import type { ByzantineCommand } from '../../transport/index.js';
 import type { RemoteCommands } from '../remote-commands/remote-commands.js';
 import type { ByzantineRecordStore } from './byzantine-records.js';
 import {

@@ -11,33 +11,30 @@ import { listIssuers } from '@quorate/runtime/wire';
 import { leftRoomCrashReason } from '../../../api/availability.js';
 import { Listeners } from '../../../net/index.js';
 import type { NodeHandle, NodeListener, NodeSettings } from '../../../node/index.js';
-import type { Admission } from '../../members/admission/admission.js';
-import type { TraceExchange } from '../../observation/trace/trace-exchange.js';
-import type { DocumentChange } from '../../state/changes/changes.js';
-import { listControllers, listNodesWithControlPermission } from '../../state/changes/permissions.js';
+import type { Admission } from '../../members/index.js';
+import type { TraceExchange } from '../../observation/index.js';
 import {
-  findPendingBreakpoint,
-  listBreakpointsForNode,
-  recordBreakpointHit,
-} from '../../state/document/breakpoints.js';
-import {
+  type DocumentChange,
+  type DoneCallback,
   findActiveRun,
   findActiveRunForNode,
+  findPendingBreakpoint,
   isUnusedSpare,
+  listBreakpointsForNode,
+  listControllers,
+  listDistrusted,
+  listGroupNodes,
+  listNodesWithControlPermission,
   nodeRunsServer,
+  propagationMs,
   type RoomDocument,
+  type RoomDocumentVersion,
   type RunEntry,
+  recordBreakpointHit,
+  type Saver,
   upsertRun,
-} from '../../state/document/document.js';
-import { listDistrusted } from '../../state/document/replaced-keys.js';
-import type { RoomDocumentVersion } from '../../state/document/signed.js';
-import { listGroupNodes } from '../../state/document/spares.js';
-import type { DoneCallback } from '../../state/done-callback.js';
-import { propagationMs } from '../../state/replication/version-inbox.js';
-import type { Saver } from '../../state/saver.js';
-import type { RoomServices } from '../../transport/control-plane/control-plane.js';
-import type { RoomLinks } from '../../transport/links/room-links.js';
-import type { Tunnels } from '../../transport/tunnels/tunnels.js';
+} from '../../state/index.js';
+import type { RoomLinks, RoomServices, Tunnels } from '../../transport/index.js';
 import { NodePeerTracker } from './node-peers.js';
 import { selectRunsToEnd } from './run-disks.js';
 

@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/protocols/core';
 import type { Mesh } from '../../../net/index.js';
 import type { NodeHandle, NodeSettings } from '../../../node/index.js';
-import type { Tunnels } from '../../transport/tunnels/tunnels.js';
+import type { Tunnels } from '../../transport/index.js';
 import { type ChannelNegotiatorDependencies, DataChannelNegotiator } from './channel-negotiator.js';
 
 type ConnectedNode = Pick<NodeHandle, 'linkFailed' | 'attachChannel' | 'dropChannel'> & {

@@ -1,5 +1,5 @@
 import type { RunId } from '@quorate/protocols/core';
-import type { RoomDocumentVersion } from '../../state/document/signed.js';
+import type { RoomDocumentVersion } from '../../state/index.js';
 
 /** Maximum number of runs whose data a node keeps, including the active one. */
 export const maxKeptRuns = 8;

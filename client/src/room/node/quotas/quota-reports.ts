@@ -1,8 +1,7 @@
 import type { NodeId, QuotaOverrun } from '@quorate/protocols/core';
 import type { QuotaReport } from '../../../api/types.js';
-import { listSigners } from '../../state/changes/permissions.js';
-import { findSpare } from '../../state/document/spares.js';
-import type { RoomServices } from '../../transport/control-plane/control-plane.js';
+import { findSpare, listSigners } from '../../state/index.js';
+import type { RoomServices } from '../../transport/index.js';
 import type { RemoteCommands } from '../remote-commands/remote-commands.js';
 
 /** A continuing overrun is reported again after this many real ms. */

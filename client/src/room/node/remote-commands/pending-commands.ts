@@ -2,13 +2,13 @@ import type { NodeId } from '@quorate/protocols/core';
 import { QuorateError } from '../../../api/error.js';
 import type { QuorateErrorCode } from '../../../api/types.js';
 import type { Scheduler, SendOutcome } from '../../../net/index.js';
-import type { DoneCallback } from '../../state/done-callback.js';
-import type { Deadline } from '../../transport/control-plane/peer-clocks.js';
+import type { DoneCallback } from '../../state/index.js';
 import {
+  type Deadline,
   type NodeAction,
   type RemoteCommand,
   runsInClusterTime,
-} from '../../transport/control-plane/remote-command.js';
+} from '../../transport/index.js';
 
 /** How long to wait for the reply to a remote command, in real ms. On a slow link, it may wait behind traces. */
 function computeReplyTimeoutMs(roundTripMs: number): number {

@@ -4,43 +4,41 @@ import { QuorateError, stepErrorMessages, toResultBytesOrError } from '../../../
 import type { CodeOffer } from '../../../api/types.js';
 import { Listeners, type Mesh, type Scheduler, type SendOutcome } from '../../../net/index.js';
 import type { RequestOutcome } from '../../../node/index.js';
-import type { Reachability } from '../../members/tabs/reachability.js';
-import { maxTabs, type Roster } from '../../members/tabs/roster.js';
+import { maxTabs, type Reachability, type Roster } from '../../members/index.js';
 import {
-  checkDocumentChangePermission,
-  isActivityChange,
-  isControl,
-} from '../../state/changes/change-rules.js';
-import type { DocumentChange } from '../../state/changes/changes.js';
-import {
+  type ChangeOptions,
   checkByzantinePermission,
   checkControlPermission,
   checkCrashOrRestartPermission,
+  checkDocumentChangePermission,
   checkLessonRules,
   createPermissionDeniedError,
+  createSecretRunError,
+  type DocumentChange,
+  type DoneCallback,
+  findSpare,
   getRoomRole,
+  isActivityChange,
+  isControl,
+  isRunSecret,
   listSigners,
-} from '../../state/changes/permissions.js';
-import { createSecretRunError, isRunSecret } from '../../state/document/breakpoints.js';
-import type { PollAnswer } from '../../state/document/poll.js';
-import { findSpare } from '../../state/document/spares.js';
-import type { DoneCallback } from '../../state/done-callback.js';
-import type { ChangeOptions } from '../../state/replication/document-replica.js';
-import type { RoomDocuments } from '../../state/replication/room-documents.js';
-import type { ControlMessage } from '../../transport/control-plane/messages.js';
-import type { PeerClocks } from '../../transport/control-plane/peer-clocks.js';
+  type PollAnswer,
+  type RoomDocuments,
+} from '../../state/index.js';
 import {
   type ByzantineCommand,
+  type ControlMessage,
   canUseTunnel,
   hasDeadline,
   isByzantineCommand,
   type NodeAction,
+  type PeerClocks,
   type RemoteCommand,
+  type RoomLinks,
+  type RoomQuotas,
   type SpareCommand,
-} from '../../transport/control-plane/remote-command.js';
-import type { RoomQuotas } from '../../transport/control-plane/room-quotas.js';
-import type { RoomLinks } from '../../transport/links/room-links.js';
-import type { Tunnels } from '../../transport/tunnels/tunnels.js';
+  type Tunnels,
+} from '../../transport/index.js';
 import { type DataPlane, manualCrashReason } from '../data-plane/data-plane.js';
 import { PendingCommands } from './pending-commands.js';
 

@@ -17,7 +17,7 @@ import type { TraceEvent } from '@quorate/runtime/trace';
 import { deriveNodeId } from '@quorate/runtime/wire';
 import type { EquivocationEvidence, SignedStatement } from '../../../api/evidence.js';
 import type { SignatureVerifier } from '../../../net/index.js';
-import { maxEvidencePerMessage } from '../../transport/control-plane/messages.js';
+import { maxEvidencePerMessage } from '../../transport/index.js';
 
 type EvidenceEvent = Extract<TraceEvent, { type: 'evidence' }>;
 /**

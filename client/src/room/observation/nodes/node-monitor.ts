@@ -2,10 +2,8 @@ import type { NodeId, RunId } from '@quorate/protocols/core';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { isKnownToBeDown, isTabResponding } from '../../../api/availability.js';
 import { Listeners } from '../../../net/index.js';
-import { isRunSecret } from '../../state/document/breakpoints.js';
-import { getActiveRun, type RunEntry } from '../../state/document/document.js';
-import { listDistrusted } from '../../state/document/replaced-keys.js';
-import type { RoomServices } from '../../transport/control-plane/control-plane.js';
+import { getActiveRun, isRunSecret, listDistrusted, type RunEntry } from '../../state/index.js';
+import type { RoomServices } from '../../transport/index.js';
 import type { TraceExchange } from '../trace/trace-exchange.js';
 import {
   type Contact,

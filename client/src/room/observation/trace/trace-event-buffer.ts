@@ -10,7 +10,7 @@ import {
   takeFromSurplus,
   trimQuietPeriod,
 } from '@quorate/runtime/trace';
-import { nodeRunsServer, type RunEntry } from '../../state/document/document.js';
+import { nodeRunsServer, type RunEntry } from '../../state/index.js';
 
 /**
  * Maximum number of trace events buffered until the room document lists their run and node. A large event

@@ -5,17 +5,18 @@ import { Throttle } from '@quorate/runtime/util';
 import type { TraceScope } from '../../../api/types.js';
 import { SLOW_ROUND_TRIP_MS } from '../../../net/index.js';
 import type { NodeHandle, NodeListener, TraceChunk } from '../../../node/index.js';
-import { chooseActingTabs } from '../../members/tabs/acting-tab.js';
-import type { Reachability } from '../../members/tabs/reachability.js';
-import { findRoute } from '../../members/tabs/roster.js';
-import { getRoomRole, listSigners } from '../../state/changes/permissions.js';
-import { isRunSecret } from '../../state/document/breakpoints.js';
-import { findActiveRun, getActiveRun } from '../../state/document/document.js';
-import { listDistrusted } from '../../state/document/replaced-keys.js';
-import { findSpare } from '../../state/document/spares.js';
-import type { RoomDocuments } from '../../state/replication/room-documents.js';
-import type { RoomServices } from '../../transport/control-plane/control-plane.js';
-import type { ControlMessage } from '../../transport/control-plane/messages.js';
+import { chooseActingTabs, findRoute, type Reachability } from '../../members/index.js';
+import {
+  findActiveRun,
+  findSpare,
+  getActiveRun,
+  getRoomRole,
+  isRunSecret,
+  listDistrusted,
+  listSigners,
+  type RoomDocuments,
+} from '../../state/index.js';
+import type { ControlMessage, RoomServices } from '../../transport/index.js';
 import { EvidenceLog, type EvidenceLogDependencies } from '../monitor/evidence-log.js';
 import { TraceEventBuffer } from './trace-event-buffer.js';
 import { selectNodesToSubscribeTo, TraceFetcher } from './trace-fetcher.js';

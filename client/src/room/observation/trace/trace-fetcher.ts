@@ -3,8 +3,7 @@ import { Throttle } from '@quorate/runtime/util';
 import { maxRoomSizeForClientTraces } from '../../../api/limits.js';
 import type { TraceScope } from '../../../api/types.js';
 import type { Scheduler } from '../../../net/index.js';
-import { getActiveRun, type RoomDocument } from '../../state/document/document.js';
-import { hashText } from '../../state/hash-text.js';
+import { getActiveRun, hashText, type RoomDocument } from '../../state/index.js';
 import {
   encodeChunksAfter,
   encodeTraceRequest,

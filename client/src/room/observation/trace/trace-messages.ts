@@ -3,8 +3,8 @@ import { decodeValue, encodeValue, WireError } from '@quorate/protocols/encoding
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import type { TraceChunk } from '../../../node/index.js';
-import { RunIdSchema } from '../../state/document/run-id.js';
-import { controlPlaneVersion } from '../../transport/control-plane/messages.js';
+import { RunIdSchema } from '../../state/index.js';
+import { controlPlaneVersion } from '../../transport/index.js';
 import {
   getChunkBytes,
   initialTraceCursor,

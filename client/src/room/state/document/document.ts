@@ -342,7 +342,7 @@ export function isParticipant(document: RoomDocument | null, node: NodeId): bool
 }
 
 /** Returns the tabs that ask for a new seat in the document's group. */
-export function listClaimants(document: RoomDocument | undefined): NodeId[] {
+export function listSeatClaimants(document: RoomDocument | undefined): NodeId[] {
   const { group, groupWork } = document ?? {};
   return (
     groupWork?.claims?.flatMap((claim) => (group && claim.group === group.number ? claim.node : [])) ?? []

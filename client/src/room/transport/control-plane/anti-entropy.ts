@@ -1,10 +1,12 @@
 import type { NodeId } from '@quorate/protocols/core';
-import type { TabPresenceTracker } from '../../members/tabs/presence.js';
-import type { Reachability } from '../../members/tabs/reachability.js';
-import type { SignedCopy, TabRecord } from '../../members/tabs/roster.js';
-import type { SignedBroadcast } from '../../members/tabs/signed-broadcast.js';
-import { hashText } from '../../state/hash-text.js';
-import type { RoomDocuments } from '../../state/replication/room-documents.js';
+import type {
+  Reachability,
+  SignedBroadcast,
+  SignedCopy,
+  TabPresenceTracker,
+  TabRecord,
+} from '../../members/index.js';
+import { hashText, type RoomDocuments } from '../../state/index.js';
 import type { ControlPlane, RoomServices } from './control-plane.js';
 import { type ControlMessage, ControlMessageError, maxBuckets } from './messages.js';
 

@@ -3,11 +3,8 @@ import { KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
 import { decodeValue, WireError } from '@quorate/protocols/encoding';
 import type { Scheduler } from '../../../net/index.js';
 import { type FrameLane, Listeners, type Mesh, type SendOutcome } from '../../../net/index.js';
-import type { TabPresenceTracker } from '../../members/tabs/presence.js';
-import type { Reachability } from '../../members/tabs/reachability.js';
-import type { Roster } from '../../members/tabs/roster.js';
-import { rejectionNoticeRateLimits } from '../../state/rejections.js';
-import type { RoomDocuments } from '../../state/replication/room-documents.js';
+import type { Reachability, Roster, TabPresenceTracker } from '../../members/index.js';
+import { type RoomDocuments, rejectionNoticeRateLimits } from '../../state/index.js';
 import type { GossipOverlayRoomServices, LazyOverlay } from './lazy-overlay.js';
 import {
   type ControlMessage,

@@ -1,8 +1,6 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { Listeners, type Scheduler } from '../../../net/index.js';
-import type { Reachability } from '../../members/tabs/reachability.js';
-import type { SignedBroadcast } from '../../members/tabs/signed-broadcast.js';
-import { maxQueuedBroadcasts } from '../../members/tabs/signed-broadcast.js';
+import { maxQueuedBroadcasts, type Reachability, type SignedBroadcast } from '../../members/index.js';
 import type { RoomGossipOverlay, RoomGossipOverlayDependencies } from './room-overlay.js';
 
 /** Maximum number of calls that wait for the overlay's code. Further ones are dropped, like lost messages. */

@@ -4,19 +4,19 @@ import { maxFaults } from '@quorate/runtime/faults';
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { quorateErrorCodes } from '../../../api/error.js';
-import { maxTabs, TabRecordSchema } from '../../members/tabs/roster.js';
-import { SignedBroadcastSchema } from '../../members/tabs/signed-broadcast.js';
-import { BreakpointIdSchema } from '../../state/document/document.js';
-import { type GroupKey, GroupKeySchema } from '../../state/document/group-document.js';
-import { maxGroupRecords } from '../../state/document/member-record.js';
-import { RunIdSchema } from '../../state/document/run-id.js';
+import { maxTabs, SignedBroadcastSchema, TabRecordSchema } from '../../members/index.js';
 import {
+  BreakpointIdSchema,
+  type GroupKey,
+  GroupKeySchema,
+  GroupReportSchema,
+  maxGroupRecords,
+  RunIdSchema,
   type SignedBody,
   SignedBodySchema,
   type SignedDocument,
   SignedDocumentSchema,
-} from '../../state/document/signed.js';
-import { GroupReportSchema } from '../../state/replication/group-report.js';
+} from '../../state/index.js';
 import { RemoteCommandSchema } from './remote-command.js';
 
 /** The version of these messages. Increment it after an incompatible change, so that older tabs ask their users to reload. */

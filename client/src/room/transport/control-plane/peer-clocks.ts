@@ -1,6 +1,6 @@
 import { evictOldest, type NodeId } from '@quorate/protocols/core';
 import type { Scheduler } from '../../../net/index.js';
-import { maxTabs } from '../../members/tabs/roster.js';
+import { maxTabs } from '../../members/index.js';
 
 /** The tolerated error in a sender's estimate of this page's clock, in ms. */
 const toleranceMs = 500;

@@ -1,15 +1,17 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { isWorkingLinkState } from '../../../api/availability.js';
-import { isController, listSigners } from '../../state/changes/permissions.js';
-import { type GroupKey, isSameGroup } from '../../state/document/group-document.js';
-import { findSpare } from '../../state/document/spares.js';
-import { hashText } from '../../state/hash-text.js';
 import {
+  findSpare,
+  type GroupKey,
+  hashText,
+  isController,
+  isSameGroup,
+  listSigners,
   type Proposal,
   type ProposalOutcome,
   proposalTimeoutMs,
   type Witnesses,
-} from '../../state/replication/proposal.js';
+} from '../../state/index.js';
 import type { RoomServices } from './control-plane.js';
 import type { ControlMessage } from './messages.js';
 import type { PeerClocks } from './peer-clocks.js';

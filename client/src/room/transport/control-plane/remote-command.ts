@@ -4,13 +4,16 @@ import { messageStepKinds } from '@quorate/runtime';
 import { byzantineSpecSchema, contestedSlotSchema } from '@quorate/runtime/faults';
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
-import { isControl } from '../../state/changes/change-rules.js';
-import { type DocumentChange, DocumentChangeSchema } from '../../state/changes/changes.js';
-import { ServerIdListSchema } from '../../state/document/document.js';
-import { PollAnswerSchema } from '../../state/document/poll.js';
-import { RunIdSchema } from '../../state/document/run-id.js';
-import { SignedDocumentSchema } from '../../state/document/signed.js';
-import { SpareSlotSchema } from '../../state/document/spares.js';
+import {
+  type DocumentChange,
+  DocumentChangeSchema,
+  isControl,
+  PollAnswerSchema,
+  RunIdSchema,
+  ServerIdListSchema,
+  SignedDocumentSchema,
+  SpareSlotSchema,
+} from '../../state/index.js';
 
 /* The wire format of remote commands. Their permissions and execution are in ../remote-commands. */
 

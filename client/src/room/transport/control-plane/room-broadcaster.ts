@@ -9,18 +9,19 @@ import {
   type Scheduler,
   type Verdict,
 } from '../../../net/index.js';
-import { maxTabs, type Roster, type TabRecord } from '../../members/tabs/roster.js';
 import {
   type BroadcastPosition,
   encodeBroadcastStatement,
   fromGossip,
   isLaterBroadcast,
   maxBroadcastBytes,
+  maxTabs,
+  type Roster,
   type SignedBroadcast,
+  type TabRecord,
   toGossip,
-} from '../../members/tabs/signed-broadcast.js';
-import { getRoomRole } from '../../state/changes/permissions.js';
-import type { RoomDocuments } from '../../state/replication/room-documents.js';
+} from '../../members/index.js';
+import { getRoomRole, type RoomDocuments } from '../../state/index.js';
 import { type GossipOverlayRoomServices, LazyOverlay } from './lazy-overlay.js';
 import {
   type ControlMessage,

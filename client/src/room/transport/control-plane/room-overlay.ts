@@ -8,13 +8,13 @@ import {
   parseGossipOptions,
 } from '@quorate/protocols/gossip';
 import { Listeners, type Scheduler } from '../../../net/index.js';
-import type { Reachability } from '../../members/tabs/reachability.js';
 import {
   maxBroadcastBytes,
   maxQueuedBroadcasts,
+  type Reachability,
   type SignedBroadcast,
   toGossip,
-} from '../../members/tabs/signed-broadcast.js';
+} from '../../members/index.js';
 
 export type RoomGossipOverlayDependencies = {
   readonly self: NodeId;

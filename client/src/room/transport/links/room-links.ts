@@ -1,13 +1,14 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { QuorateError } from '../../../api/error.js';
 import type { Mesh, Scheduler } from '../../../net/index.js';
-import { type Reachability, unusedLinkLingerMs } from '../../members/tabs/reachability.js';
-import type { Roster } from '../../members/tabs/roster.js';
-import { listSigners } from '../../state/changes/permissions.js';
-import { listClaimants } from '../../state/document/document.js';
-import { listGroupNodes } from '../../state/document/spares.js';
-import type { DoneCallback } from '../../state/done-callback.js';
-import type { RoomDocuments } from '../../state/replication/room-documents.js';
+import { type Reachability, type Roster, unusedLinkLingerMs } from '../../members/index.js';
+import {
+  type DoneCallback,
+  listGroupNodes,
+  listSeatClaimants,
+  listSigners,
+  type RoomDocuments,
+} from '../../state/index.js';
 import { maxFailures, type Tunnels, tunnelTiming } from '../tunnels/tunnels.js';
 import { ExtraLinkSelector, linkTimeoutMs, type RoomTopology } from './room-topology.js';
 
@@ -106,7 +107,7 @@ export class RoomLinks {
     const none: ReadonlySet<NodeId> = new Set();
     const maxLingering = tabCount > lingerLimit.fromTabs ? lingerLimit.links : undefined;
     const members = listGroupNodes(this.#context.document.version?.document) ?? [];
-    const claimants = listClaimants(this.#context.document.version?.document);
+    const claimants = listSeatClaimants(this.#context.document.version?.document);
     const required = [...this.#listTeachers(), ...members, ...claimants].filter(
       (node) => node !== self && reachability.isPresent(node),
     );

@@ -1,6 +1,6 @@
 import { compareIds, type NodeId } from '@quorate/protocols/core';
-import { maxFullMeshSize, minLinksPerTab } from '../../members/tabs/reachability.js';
-import { hashText } from '../../state/hash-text.js';
+import { maxFullMeshSize, minLinksPerTab } from '../../members/index.js';
+import { hashText } from '../../state/index.js';
 import type { LazyOverlay } from '../control-plane/lazy-overlay.js';
 
 /**

@@ -1,8 +1,7 @@
 import { evictOldest, KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
 import type { Scheduler } from '../../../net/index.js';
-import type { Reachability } from '../../members/tabs/reachability.js';
-import { findRoute, maxTabs, type Roster } from '../../members/tabs/roster.js';
-import type { RoomDocuments } from '../../state/replication/room-documents.js';
+import { findRoute, maxTabs, type Reachability, type Roster } from '../../members/index.js';
+import type { RoomDocuments } from '../../state/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import { type ControlMessage, maxRouteLength } from '../control-plane/messages.js';
 

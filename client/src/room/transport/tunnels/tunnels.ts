@@ -8,7 +8,7 @@ import {
   type SingleTransportMesh,
   type TunnelMeshFactory,
 } from '../../../net/index.js';
-import { maxTabs, type TabRecord } from '../../members/tabs/roster.js';
+import { maxTabs, type TabRecord } from '../../members/index.js';
 
 import type { RoomServices } from '../control-plane/control-plane.js';
 import {

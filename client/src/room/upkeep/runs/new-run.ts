@@ -2,11 +2,15 @@ import { type AnyProtocolManifest, parsePublicOptions } from '@quorate/protocols
 import { QuorateError } from '../../../api/error.js';
 import { checkProtocolOptions, requireProtocol } from '../../../api/validation.js';
 import type { Room } from '../../room.js';
-import { requireGroup } from '../../state/changes/activity-checks.js';
-import type { RoomDocument, RunEntry } from '../../state/document/document.js';
-import { getRunIdPrefix } from '../../state/document/run-id.js';
-import { countSpares } from '../../state/document/spares.js';
-import { catchQuorateError, type DoneCallback } from '../../state/done-callback.js';
+import {
+  catchQuorateError,
+  countSpares,
+  type DoneCallback,
+  getRunIdPrefix,
+  type RoomDocument,
+  type RunEntry,
+  requireGroup,
+} from '../../state/index.js';
 import { listLinkedSpares, requestSpares } from '../spares/request-spares.js';
 import { chooseHolder, listExcluded, listPeople } from './table-voters.js';
 

@@ -1,8 +1,12 @@
 import type { ClusterStatus } from '../../../api/types.js';
-import { emptyNodeTable } from '../../observation/nodes/node-table.js';
-import { getObservedStatus, getRunMembership, listSummaries } from '../../observation/nodes/run-status.js';
+import {
+  emptyNodeTable,
+  getObservedStatus,
+  getRunMembership,
+  listSummaries,
+} from '../../observation/index.js';
 import type { Room } from '../../room.js';
-import { findNextMilestone } from '../../state/document/breakpoints.js';
+import { findNextMilestone } from '../../state/index.js';
 import { listNewcomers } from './table-voters.js';
 
 /** Returns the status of the run in view, from the room's document and its table of nodes. */

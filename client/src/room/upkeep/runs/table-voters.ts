@@ -1,7 +1,6 @@
 import type { NodeId } from '@quorate/protocols/core';
 import type { Room } from '../../room.js';
-import type { RoomDocument, RunEntry } from '../../state/document/document.js';
-import { listSpares } from '../../state/document/spares.js';
+import { listSpares, type RoomDocument, type RunEntry } from '../../state/index.js';
 
 /* Who votes in a group's free cluster: every member, present or not, and as many spare nodes as those lack. */
 

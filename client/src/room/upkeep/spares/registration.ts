@@ -4,12 +4,17 @@ import { QuorateError } from '../../../api/error.js';
 import { findGroupOf } from '../../../api/seating.js';
 import { FairTaskQueue } from '../../../net/mesh/fair-task-queue.js';
 import type { Room } from '../../room.js';
-import { createPermissionDeniedError } from '../../state/changes/permissions.js';
-import { mayRevokeKey } from '../../state/document/replaced-keys.js';
-import type { Signer } from '../../state/document/signed.js';
-import { filledClusterSize, findSpare, listSpares, spareNames } from '../../state/document/spares.js';
-import type { DoneCallback } from '../../state/done-callback.js';
-import type { SpareCommand } from '../../transport/control-plane/remote-command.js';
+import {
+  createPermissionDeniedError,
+  type DoneCallback,
+  filledClusterSize,
+  findSpare,
+  listSpares,
+  mayRevokeKey,
+  type Signer,
+  spareNames,
+} from '../../state/index.js';
+import type { SpareCommand } from '../../transport/index.js';
 
 /** Spares never take more than a quarter of a room's places. */
 const maxSparesInRoom = signalingLimits.maxMembers / 4;

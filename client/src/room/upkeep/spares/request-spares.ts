@@ -1,9 +1,7 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { QuorateError } from '../../../api/error.js';
 import type { Room } from '../../room.js';
-import { listSpares } from '../../state/document/spares.js';
-import type { DoneCallback } from '../../state/done-callback.js';
-import { proposalTimeoutMs } from '../../state/replication/proposal.js';
+import { type DoneCallback, listSpares, proposalTimeoutMs } from '../../state/index.js';
 import { isFreeCluster } from '../runs/table-voters.js';
 
 /** Real ms between two checks, between two requests, and until the spares must be registered and linked. */

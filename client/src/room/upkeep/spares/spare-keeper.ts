@@ -3,9 +3,13 @@ import { Throttle } from '@quorate/runtime/util';
 import { isHostOrCoHost } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
 import type { Room } from '../../room.js';
-import { createPermissionDeniedError } from '../../state/changes/permissions.js';
-import { isUnusedSpare } from '../../state/document/document.js';
-import { listGroupNodes, listSpares, spareNames } from '../../state/document/spares.js';
+import {
+  createPermissionDeniedError,
+  isUnusedSpare,
+  listGroupNodes,
+  listSpares,
+  spareNames,
+} from '../../state/index.js';
 import { countReserveSpares, countSpareSlots, registerSpare, SpareRegistrar } from './registration.js';
 
 const checkEveryMs = 250;

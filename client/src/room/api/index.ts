@@ -1,0 +1,4 @@
+export { promisify } from './async-commands.js';
+export { createCommands } from './commands.js';
+export { createConsoleApi } from './console.js';
+export { Quorate } from './quorate.js';

@@ -1,0 +1,34 @@
+export { Admission, verifyPolicy } from './admission/admission.js';
+export {
+  AdmittedMembers,
+  type StoredMembers,
+  StoredMembersSchema,
+  WaitingList,
+} from './admission/admitted-members.js';
+export { chooseActingTabs } from './tabs/acting-tab.js';
+export { assignUniqueNames, checkDisplayName, normalizeNameForComparison } from './tabs/names.js';
+export type { OwnRecord } from './tabs/own-record.js';
+export { TabPresenceTracker } from './tabs/presence.js';
+export { maxFullMeshSize, minLinksPerTab, Reachability, unusedLinkLingerMs } from './tabs/reachability.js';
+export {
+  findRoute,
+  maxTabs,
+  Roster,
+  type SignedCopy,
+  type StoredTab,
+  StoredTabSchema,
+  type TabRecord,
+  TabRecordSchema,
+} from './tabs/roster.js';
+export { computeSignalingConditions, SignalingPolicy } from './tabs/signaling-policy.js';
+export {
+  type BroadcastPosition,
+  encodeBroadcastStatement,
+  fromGossip,
+  isLaterBroadcast,
+  maxBroadcastBytes,
+  maxQueuedBroadcasts,
+  type SignedBroadcast,
+  SignedBroadcastSchema,
+  toGossip,
+} from './tabs/signed-broadcast.js';

@@ -1,0 +1,117 @@
+export { assertNothingRunning, requireGroup, requireGroupWork } from './changes/activity-checks.js';
+export { checkDocumentChangePermission, isActivityChange, isControl } from './changes/change-rules.js';
+export { type DocumentChange, type DocumentChangeKind, DocumentChangeSchema } from './changes/changes.js';
+export {
+  checkByzantinePermission,
+  checkControlPermission,
+  checkCrashOrRestartPermission,
+  checkLessonRules,
+  createLessonRuleError,
+  createPermissionDeniedError,
+  getRoomRole,
+  isController,
+  isRemovedFromRoom,
+  listControllers,
+  listNodesWithControlPermission,
+  listSigners,
+} from './changes/permissions.js';
+export {
+  createSecretRunError,
+  findNextMilestone,
+  findPendingBreakpoint,
+  isRunSecret,
+  listBreakpointsForNode,
+  recordBreakpointHit,
+} from './document/breakpoints.js';
+export {
+  BreakpointIdSchema,
+  countChangesBySigner,
+  createRoomDocument,
+  findActiveRun,
+  findActiveRunForNode,
+  type GroupState,
+  getActiveRun,
+  getRoomSettings,
+  HiddenWordSchema,
+  isParticipant,
+  isUnusedSpare,
+  listSeatClaimants,
+  nodeRunsServer,
+  PresetValuesSchema,
+  type RoomDocument,
+  type RunEntry,
+  ServerIdListSchema,
+  studentPermissionLevels,
+  upsertRun,
+} from './document/document.js';
+export {
+  findAssignedLab,
+  type GroupKey,
+  GroupKeySchema,
+  isSameGroup,
+  listClosedQuestions,
+} from './document/group-document.js';
+export { getGeneration } from './document/group-generation.js';
+export { GroupAnswerSchema } from './document/group-work.js';
+export { describeHostVerification, getHostFingerprint, isValidHostFingerprint } from './document/host-key.js';
+export { LessonProgressSchema, LessonViewSchema, WordingSchema } from './document/lesson.js';
+export { addAnswer, addSolvedRounds, maxGroupRecords } from './document/member-record.js';
+export {
+  checkChoice,
+  getPollQuestion,
+  isPollAcceptingAnswers,
+  listGroupPollAnswers,
+  type Poll,
+  type PollAnswer,
+  PollAnswerSchema,
+  PollContentSchema,
+  RepliesSchema,
+} from './document/poll.js';
+export { getCurrentKey, listDistrusted, mayRevokeKey } from './document/replaced-keys.js';
+export { getRunIdPrefix, RunIdSchema } from './document/run-id.js';
+export { signFirstDocumentVersion } from './document/sign-document.js';
+export {
+  compareDocumentVersions,
+  decodeDocumentVersion,
+  InvalidDocumentVersionError,
+  isListExtensible,
+  maxCoHosts,
+  type RoomDocumentVersion,
+  type SignedBody,
+  SignedBodySchema,
+  type SignedDocument,
+  SignedDocumentSchema,
+  type Signer,
+  verifyDocumentSignatures,
+} from './document/signed.js';
+export {
+  countSpares,
+  filledClusterSize,
+  findSpare,
+  listGroupNodes,
+  listSpares,
+  SpareSlotSchema,
+  spareNames,
+} from './document/spares.js';
+export { catchQuorateError, createFailureLogger, type DoneCallback } from './done-callback.js';
+export { hashText } from './hash-text.js';
+export { logAuthFailures, rejectionNoticeRateLimits } from './rejections.js';
+export { ChangeAuthor, type ChangeLoader } from './replication/change-author.js';
+export type { ChangeOptions } from './replication/document-replica.js';
+export type { GroupDocumentReplica } from './replication/group-replica.js';
+export {
+  emptyStoredGroups,
+  GroupReportSchema,
+  type StoredGroups,
+  StoredGroupsSchema,
+} from './replication/group-report.js';
+export { StoredChangesSchema } from './replication/own-changes.js';
+export {
+  type Proposal,
+  type ProposalOutcome,
+  proposalTimeoutMs,
+  type Witnesses,
+} from './replication/proposal.js';
+export { RoomDocuments } from './replication/room-documents.js';
+export { propagationMs } from './replication/version-inbox.js';
+export type { Saver } from './saver.js';

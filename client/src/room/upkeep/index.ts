@@ -1,0 +1,13 @@
+export { issueTicket, signTicket } from './issue-ticket.js';
+export { buildNewRunEntry, startGroupRun } from './runs/new-run.js';
+export { readClusterStatus } from './runs/status.js';
+export { isFreeCluster, listActiveServers, listPeople } from './runs/table-voters.js';
+export {
+  findClaim,
+  findReturningStudent,
+  listPossibleSeats,
+  listStudents,
+  seemsToHaveSeat,
+} from './seat-claims.js';
+export { listLinkedSpares, requestSpares } from './spares/request-spares.js';
+export { startUpkeep } from './upkeep.js';
