@@ -24,6 +24,7 @@ import {
   findActiveRun,
   findSpare,
   HiddenWordSchema,
+  isFreeCluster,
   isParticipant,
   LessonProgressSchema,
   LessonViewSchema,
@@ -33,7 +34,7 @@ import {
   studentPermissionLevels,
 } from '../state/index.js';
 import type { NodeAction } from '../transport/index.js';
-import { buildNewRunEntry, isFreeCluster, listLinkedSpares, requestSpares } from '../upkeep/index.js';
+import { buildNewRunEntry, listLinkedSpares, requestSpares } from '../upkeep/index.js';
 import {
   changeRoomDocument,
   promisify,

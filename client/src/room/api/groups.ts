@@ -22,10 +22,10 @@ import {
   DocumentChangeSchema,
   findSpare,
   GroupAnswerSchema,
+  isFreeCluster,
   requireGroupWork,
 } from '../state/index.js';
 import {
-  isFreeCluster,
   listActiveServers,
   listPeople,
   listStudents,

@@ -33,6 +33,7 @@ export {
   getActiveRun,
   getRoomSettings,
   HiddenWordSchema,
+  isFreeCluster,
   isParticipant,
   isUnusedSpare,
   listSeatClaimants,

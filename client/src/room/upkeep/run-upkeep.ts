@@ -19,19 +19,13 @@ import {
   type DocumentChange,
   type DoneCallback,
   findSpare,
+  isFreeCluster,
   listSpares,
   type RoomDocument,
   type RunEntry,
 } from '../state/index.js';
 import { startGroupRun } from './runs/new-run.js';
-import {
-  chooseHolder,
-  isAtTable,
-  isFreeCluster,
-  listActiveServers,
-  listExcluded,
-  listPeople,
-} from './runs/table-voters.js';
+import { chooseHolder, isAtTable, listActiveServers, listExcluded, listPeople } from './runs/table-voters.js';
 import { listLinkedSpares, requestSpares } from './spares/request-spares.js';
 
 /** Durations in real ms. */

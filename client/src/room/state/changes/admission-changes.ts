@@ -6,9 +6,12 @@ import {
   isHostOrCoHost,
   signalingLimits,
 } from '@quorate/runtime/wire';
+import { moveToGroup } from '../../../api/assign-seats.js';
 import { QuorateError } from '../../../api/error.js';
+import type { GroupWork } from '../../../api/groups.js';
 import { findGroupOf } from '../../../api/seating.js';
 import { getActiveRun, pruneRuns, type RoomDocument, setSpeed } from '../document/document.js';
+import { getGeneration } from '../document/group-generation.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
 import { isInflated } from '../document/sign-document.js';
 import { isListExtensible, type RoomDocumentVersion } from '../document/signed.js';
@@ -16,7 +19,6 @@ import { findSpare, listSpares } from '../document/spares.js';
 import { checkDocumentChangePermission } from './change-rules.js';
 import type { ChangeContext, ChangeOf, DocumentChange, Reducers } from './changes.js';
 import { createPermissionDeniedError } from './permissions.js';
-import { revokeSeats } from './seat-changes.js';
 
 const { maxMembers, maxCoHosts, maxFormerCoHosts } = signalingLimits;
 
@@ -189,6 +191,30 @@ export function removeMembers(
     spares: document.spares.filter(({ node }) => !forgotten.includes(node)),
     admission: startEpoch({ ...document, removed }, admitted),
   };
+}
+
+/** Frees the seats of removed tabs, and starts a new generation wherever they have worked. */
+export function revokeSeats(work: GroupWork, removed: readonly NodeId[]): GroupWork {
+  const groups = removed.reduce((rest, node) => moveToGroup(rest, node, null), work.groups);
+  return { ...startGenerations(work, removed), groups };
+}
+
+/** Starts a new generation in every group in which one of these tabs has worked. */
+function startGenerations(work: GroupWork, removed: readonly NodeId[]): GroupWork {
+  const { assignment, groups, formerSeats = [] } = work;
+  if (assignment === null) return work;
+  const { generations = [] } = assignment;
+  const affected = new Set([
+    ...removed.flatMap((node) => findGroupOf(groups, node)?.number ?? []),
+    ...formerSeats.flatMap(({ node, numbers }) => (removed.includes(node) ? numbers : [])),
+  ]);
+  const started = [...affected].map((number) => ({
+    number,
+    generation: nextCounterValue(getGeneration(assignment, number)),
+  }));
+  const kept = generations.filter(({ number }) => !affected.has(number));
+  const checkpoints = assignment.checkpoints?.filter(({ number }) => !affected.has(number)) ?? [];
+  return { ...work, assignment: { ...assignment, checkpoints, generations: [...kept, ...started] } };
 }
 
 function union(a: readonly NodeId[], b: readonly NodeId[]): NodeId[] {

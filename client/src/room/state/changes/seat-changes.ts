@@ -1,18 +1,16 @@
 import type { NodeId } from '@quorate/protocols/core';
-import { nextCounterValue } from '@quorate/protocols/core';
 import { isHostOrCoHost, signalingLimits } from '@quorate/runtime/wire';
 import { moveToGroup } from '../../../api/assign-seats.js';
 import { QuorateError } from '../../../api/error.js';
 import type { GroupWork, SeatClaim } from '../../../api/groups.js';
 import { findGroupOf, isSeatingFixed, maxGroupMembers } from '../../../api/seating.js';
 import type { RoomDocument } from '../document/document.js';
-import { getGeneration } from '../document/group-generation.js';
 import { maxSeatEntries } from '../document/group-work.js';
 import { getCurrentKey, maxReplacedKeys } from '../document/replaced-keys.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import { findSpare } from '../document/spares.js';
 import { requireGroupWork } from './activity-checks.js';
-import { removeMembers } from './admission-changes.js';
+import { removeMembers, revokeSeats } from './admission-changes.js';
 import type { ChangeContext, ChangeOf, Reducers } from './changes.js';
 
 /** The changes to who sits where. */
@@ -213,28 +211,4 @@ function isClaimValid(document: RoomDocument, { node, seat }: SeatClaim): boolea
 
 function hasSeat({ groupWork }: RoomDocument, node: NodeId): boolean {
   return findGroupOf(groupWork?.groups ?? [], node) !== undefined;
-}
-
-/** Frees the seats of removed tabs, and starts a new generation wherever they have worked. */
-export function revokeSeats(work: GroupWork, removed: readonly NodeId[]): GroupWork {
-  const groups = removed.reduce((rest, node) => moveToGroup(rest, node, null), work.groups);
-  return { ...startGenerations(work, removed), groups };
-}
-
-/** Starts a new generation in every group in which one of these tabs has worked. */
-function startGenerations(work: GroupWork, removed: readonly NodeId[]): GroupWork {
-  const { assignment, groups, formerSeats = [] } = work;
-  if (assignment === null) return work;
-  const { generations = [] } = assignment;
-  const affected = new Set([
-    ...removed.flatMap((node) => findGroupOf(groups, node)?.number ?? []),
-    ...formerSeats.flatMap(({ node, numbers }) => (removed.includes(node) ? numbers : [])),
-  ]);
-  const started = [...affected].map((number) => ({
-    number,
-    generation: nextCounterValue(getGeneration(assignment, number)),
-  }));
-  const kept = generations.filter(({ number }) => !affected.has(number));
-  const checkpoints = assignment.checkpoints?.filter(({ number }) => !affected.has(number)) ?? [];
-  return { ...work, assignment: { ...assignment, checkpoints, generations: [...kept, ...started] } };
 }

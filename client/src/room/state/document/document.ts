@@ -310,6 +310,11 @@ export function isActivityTooLarge({ runs, lesson, groupWork }: RoomDocument): b
   }
 }
 
+/** Returns whether a document is that of a group which experiments freely, outside a lab or a lesson. */
+export function isFreeCluster(document: RoomDocument | null): document is RoomDocument {
+  return document?.group !== undefined && document.groupWork?.assignment?.activity.kind === 'protocol';
+}
+
 /** Returns the active run, or null if there is none. */
 export function getActiveRun(document: RoomDocument | null): RunEntry | null {
   return document?.runs.findLast(({ running }) => running) ?? null;

@@ -1,13 +1,8 @@
 import type { NodeId } from '@quorate/protocols/core';
 import type { Room } from '../../room.js';
-import { listSpares, type RoomDocument, type RunEntry } from '../../state/index.js';
+import { isFreeCluster, listSpares, type RunEntry } from '../../state/index.js';
 
 /* Who votes in a group's free cluster: every member, present or not, and as many spare nodes as those lack. */
-
-/** Returns whether a document is that of a group which experiments freely, outside a lab or a lesson. */
-export function isFreeCluster(document: RoomDocument | null): document is RoomDocument {
-  return document?.group !== undefined && document.groupWork?.assignment?.activity.kind === 'protocol';
-}
 
 /** Returns whether a member's page answers this one. The server's list alone also names a phone that has locked. */
 export function isAtTable(room: Room, node: NodeId): boolean {

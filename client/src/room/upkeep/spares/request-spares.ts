@@ -1,8 +1,7 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { QuorateError } from '../../../api/error.js';
 import type { Room } from '../../room.js';
-import { type DoneCallback, listSpares, proposalTimeoutMs } from '../../state/index.js';
-import { isFreeCluster } from '../runs/table-voters.js';
+import { type DoneCallback, isFreeCluster, listSpares, proposalTimeoutMs } from '../../state/index.js';
 
 /** Real ms between two checks, between two requests, and until the spares must be registered and linked. */
 const waitMs = { check: 20, repeat: 1_000, registered: 15_000, linked: 60_000 } as const;
