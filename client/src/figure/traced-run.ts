@@ -76,7 +76,7 @@ export class TracedRun {
     this.nowMs = localToClusterTime(view.clock, cluster.nowMs());
     this.#names = new Map(cluster.nodes.value.map(({ id }) => [id, nameOf(id)]));
     this.#shown = getProtocolKind(cluster) === 'broadcast' ? [...this.#names.keys()] : voters;
-    const down = [...stillCrashed.map(({ node }) => node), ...listNodesWithStaleState(view, this.events)];
+    const down = [...stillCrashed.map(({ node }) => node), ...listNodesWithStaleState(view)];
     this.#running = running.filter((node) => !down.includes(node));
     this.#byzantine = cluster.byzantineNodes.value.flatMap(({ node, ended }) => (ended ? [] : node));
   }
@@ -261,11 +261,11 @@ function isServerState(event: TraceEvent): event is EventOf<'state' | 'keyframe'
 }
 
 /** Returns the nodes that have reported no state since they crashed. A tab rejoins before its trace arrives. */
-function listNodesWithStaleState(view: ViewState, events: readonly TraceEvent[]): readonly NodeId[] {
-  const reported = new Map<NodeId, number>();
-  for (const { node, incarnation } of events.filter(isServerState))
-    reported.set(node, Math.max(incarnation, reported.get(node) ?? 0));
+function listNodesWithStaleState(view: ViewState): readonly NodeId[] {
+  const { nodeTable } = view.narration;
   return [...view.nodes.values()].flatMap(({ id, nodeState, incarnation }) =>
-    nodeState === 'crashed' || (reported.get(id) ?? incarnation) < incarnation ? id : [],
+    nodeState === 'crashed' || (nodeTable.get(id)?.traced?.incarnation ?? incarnation) < incarnation
+      ? id
+      : [],
   );
 }

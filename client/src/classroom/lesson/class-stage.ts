@@ -62,7 +62,9 @@ export class ClassStage extends Stage {
       const mustBeDown = expected === 'down' || (expected === 'closing' && this.#hasNewIncarnation(id));
       if (mustBeDown && this.isUp(id)) reopened.push(id);
       const hasReloaded = !this.#everCrashed.has(id) && this.hasRestarted(id);
-      if (expected === 'up' && (tab === undefined || hasCrashed(tab) || hasReloaded))
+      // The list of tabs is updated less often than the table of nodes, so it can still show a crash after a restart.
+      const isDown = tab !== undefined && hasCrashed(tab) && !this.isUp(id);
+      if (expected === 'up' && (tab === undefined || isDown || hasReloaded))
         this.#crashedUnexpectedly.add(id);
       if ((expected ?? 'up') === 'up' && (tab === undefined || !isTabResponding(tab))) unresponsive.push(id);
     }
