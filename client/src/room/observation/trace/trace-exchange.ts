@@ -41,8 +41,8 @@ const maxSummariesWeight = 512;
 const backlogThresholdMs = 2_000;
 /** A node's summary is overdue after this many real ms. During a run, it is repeated every five seconds. */
 const summaryOverdueMs = 6_500;
-/** Number of summaries that a group's member may broadcast without an interval. A lab's set-up waits for them. */
-const groupSummaryBurst = 6;
+/** Number of summaries that a node in a small room may broadcast without an interval. A script's set-up waits for them. */
+const summaryBurst = 6;
 /** The delay between trace requests, in real ms, for a page that is not showing those traces. */
 const backgroundPollDelayMs = 1_000;
 /**
@@ -175,7 +175,7 @@ export class TraceExchange {
       () => this.#summary !== null && controlPlane.broadcast(this.#isSecret ? emptySummary : this.#summary),
       () => getSummaryIntervals(context).urgentMs,
       scheduler,
-      () => (document.group === null ? 1 : groupSummaryBurst),
+      () => (reachability.isLargeRoom ? 1 : summaryBurst),
     );
     this.#routineSummary = new Throttle(
       () => this.#summaryBroadcast.request(),
