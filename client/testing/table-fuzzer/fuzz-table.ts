@@ -320,17 +320,17 @@ class Evening {
   #pressLeave(tab: VirtualTab): void {
     const table = this.#table;
     const { room, away } = table;
-    const patience = new AbortController();
+    const waiting = new AbortController();
     const cancelTimeout = room.clock.after(joinMs, () => {
       if (table.nowMs - this.#accidentEndsAtMs > joinMs) table.fail(`${tab.name}’s hand-over does not end`);
-      patience.abort(new QuorateError('timeout', 'The hand-over took too long.'));
+      waiting.abort(new QuorateError('timeout', 'The hand-over took too long.'));
     });
     table.note(`${tab.name} hands over`);
     away.add(tab);
     this.#leavers.add(tab);
     table.act(async () => {
       try {
-        await tab.quorate.groups.handOver(patience.signal);
+        await tab.quorate.groups.handOver(waiting.signal);
       } finally {
         cancelTimeout();
         away.delete(tab);
@@ -340,7 +340,7 @@ class Evening {
         each !== tab && each.isOpen && !away.has(each) && tab.room.reachability.peers.has(each.id);
       // The last people have nobody to hand over to, and the evening needs them.
       const isLast = listStayingMembers(tab.quorate.room()).length === 0;
-      if (isLast || !room.students.some(isWitness)) return patience.abort();
+      if (isLast || !room.students.some(isWitness)) return waiting.abort();
       this.#ledger.checkHandOver(tab);
       this.#sayGoodbye(tab);
     });

@@ -55,7 +55,7 @@ type Plan = {
 
 /**
  * Keeps the voters of a group's free cluster equal to the people at its table. Raft changes its membership and keeps
- * its log, unless a quorum has left for good. A protocol with fixed members starts a new run.
+ * its log, unless a quorum has left permanently. A protocol with fixed members starts a new run.
  *
  * The acting member takes one step at a time, and derives each from the documents and the nodes' summaries alone. Any
  * member can therefore take over in the middle of a change.

@@ -122,7 +122,7 @@ class ViewStateDraft {
     );
     const before = this.#state.narration;
     const known = before.nodeTable.get(event.node);
-    if (isMessage && (known === undefined || known.isHeard)) return;
+    if (isMessage && (known === undefined || known.hasReported)) return;
     // The room may have reported the crash before the trace did.
     const wasDown = event.type === 'crashed' && this.#node(event.node)?.nodeState === 'crashed';
     const narration = applyTraceEvent(this.#rules, before, event, { atMs, seenMs: localMs });

@@ -1,5 +1,5 @@
 /*
- * Byzantine behaviour is secret: no document, tab record or trace event names it until somebody reveals it. Only the
+ * Byzantine behaviour is secret: no document, tab record or trace event names it until someone reveals it. Only the
  * node's own tab, the tab that set it and, for collusion, the `CollusionRegistry` know of it.
  *
  * The node's tab is the authority (`OwnBehaviour`). The last command that it receives wins, except that a student

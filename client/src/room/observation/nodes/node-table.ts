@@ -32,7 +32,7 @@ type Facts = {
   /** The highest epoch in which the node has reported any leader, or -1. */
   readonly ledEpoch: Epoch;
   /** Whether the node has sent anything since this page last woke up or lost contact with it. */
-  readonly isHeard: boolean;
+  readonly hasReported: boolean;
   /** Whether this page has given up waiting for a report. */
   readonly isOverdue: boolean;
 };
@@ -92,13 +92,13 @@ export type NodeInput =
 
 const noReports = { incarnation: 0, ending: null, summary: null, traced: null, ledEpoch: -1 } as const;
 
-const unheardOf: NodeKnowledge = {
+const unknownNode: NodeKnowledge = {
   ...noReports,
   kind: 'unknown',
   observation: null,
   contact: 'responding',
   firstIncarnation: 0,
-  isHeard: false,
+  hasReported: false,
   isOverdue: false,
   sinceMs: 0,
   change: null,
@@ -111,7 +111,7 @@ const unheardOf: NodeKnowledge = {
  */
 export function reduceNodes(table: NodeTable, input: NodeInput, atMs: number): NodeTable {
   const node = 'event' in input ? input.event.node : input.node;
-  const before = table.get(node) ?? { ...unheardOf, sinceMs: atMs };
+  const before = table.get(node) ?? { ...unknownNode, sinceMs: atMs };
   const facts = updateFacts(before, input);
   if (facts === before && table.has(node)) return table;
   const after = conclude(before, facts, atMs);
@@ -129,17 +129,17 @@ function updateFacts(facts: Facts, input: NodeInput): Facts {
       return addEvent(facts, input.event, input.type === 'trace');
     case 'contact': {
       const { contact } = input;
-      const isHeard = facts.isHeard && (contact === 'responding' || contact === 'unconfirmed');
-      return contact === facts.contact ? facts : { ...facts, contact, isHeard, isOverdue: false };
+      const hasReported = facts.hasReported && (contact === 'responding' || contact === 'unconfirmed');
+      return contact === facts.contact ? facts : { ...facts, contact, hasReported, isOverdue: false };
     }
     case 'woke':
-      return { ...facts, isHeard: facts.isHeard && input.isSelf };
+      return { ...facts, hasReported: facts.hasReported && input.isSelf };
     case 'overdue':
       return { ...facts, isOverdue: true };
     case 'distrusted': {
       const blank = { ...facts, ...noReports };
       return input.keepsSummary && facts.summary !== null
-        ? { ...addSummary(blank, facts.summary), isHeard: facts.isHeard }
+        ? { ...addSummary(blank, facts.summary), hasReported: facts.hasReported }
         : blank;
     }
   }
@@ -149,19 +149,19 @@ function addSummary(before: Facts, summary: StateEvent): Facts {
   if (isLater(before.summary, summary)) return before;
   const isRepeat =
     !isLater(summary, before.summary) && JSON.stringify(summary) === JSON.stringify(before.summary);
-  if (isRepeat && before.isHeard) return before;
+  if (isRepeat && before.hasReported) return before;
   const facts = withReport(withIncarnation(before, summary), summary);
   // A summary that was in flight during a crash says nothing about the time after it.
   const isAlive = !['crashed', 'left'].includes(facts.contact) || facts.incarnation > before.incarnation;
-  return { ...facts, summary, isHeard: facts.isHeard || isAlive };
+  return { ...facts, summary, hasReported: facts.hasReported || isAlive };
 }
 
 function addEvent(before: Facts, event: TraceEvent, isRecent: boolean): Facts {
   let facts = withIncarnation(before, event);
   if (event.incarnation < facts.incarnation) return facts;
   const isAlive = facts.contact === 'responding' || facts.incarnation > before.incarnation;
-  if (isRecent && isAlive && !facts.isHeard && !isLater(facts.summary, event))
-    facts = { ...facts, isHeard: true };
+  if (isRecent && isAlive && !facts.hasReported && !isLater(facts.summary, event))
+    facts = { ...facts, hasReported: true };
   const { incarnation, seq } = event;
   // When the runtime itself fails, its `crashed` event names no instance.
   if (event.type === 'crashed')
@@ -219,13 +219,13 @@ function findNewest({ summary, traced }: Facts): Report | null {
 }
 
 function classify(facts: Facts, newest: Report | null) {
-  const { contact, ending, incarnation, isHeard, isOverdue } = facts;
+  const { contact, ending, incarnation, hasReported, isOverdue } = facts;
   const observation = newest?.observation ?? null;
   if (contact === 'left' || ending?.kind === 'left') return { kind: 'gone', observation } as const;
   if (contact === 'crashed' || ending?.kind === 'crashed') return { kind: 'crashed', observation } as const;
   if (contact === 'silent' || contact === 'vanished') return { kind: 'silent', observation } as const;
   if (contact === 'responding' && ending !== null) return { kind: 'gone', observation } as const;
-  if (contact === 'responding' && isHeard && newest?.incarnation === incarnation)
+  if (contact === 'responding' && hasReported && newest?.incarnation === incarnation)
     return { kind: 'up', observation: newest.observation } as const;
   return isOverdue ? ({ kind: 'silent', observation } as const) : ({ kind: 'unknown', observation } as const);
 }
