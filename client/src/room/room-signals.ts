@@ -197,12 +197,13 @@ function omitNoise(key: string, value: unknown): unknown {
   return key === 'roundTripMs' && typeof value === 'number' ? Math.floor(value / 10) : value;
 }
 
-/** Returns a value that changes whenever a lesson or a lab has something new to display. */
-function identifyProgress({ document }: Room): string {
+/** Returns a value that changes with the progress of a lesson or a lab, and with the faults, which the screens read together with the nodes. */
+function identifyProgress({ document, runInView }: Room): string {
   const { lesson, group, poll, speed } = document ?? {};
   return JSON.stringify([
     lesson && [lesson.status, lesson.scenes.length, lesson.view, poll?.phase, speed],
     group?.lab?.revision,
     group?.lesson,
+    runInView?.faults.map(({ id }) => id),
   ]);
 }

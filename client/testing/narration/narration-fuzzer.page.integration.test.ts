@@ -14,6 +14,8 @@ test.each(
   listSeeds(
     [
       ...fixedSeeds,
+      // A reopened page receives the nodes' reports before the group's current document.
+      758_892_986,
       463201060,
       57223514,
       17547321,
