@@ -60,7 +60,10 @@ test('the documented example pauses the cluster before the leader replicates a n
 });
 
 test('the simulated room sample elects a leader', async () => {
-  const [file, result] = ['client/testing/simulated-room/README.md', 'sim.tab(1).quorate.status().epoch'];
+  const [file, result] = [
+    'client/testing/simulated-room/README.md',
+    'sim.tab(1).quorate.status().nodes[sim.tab(1).quorate.status().leader].observation.epoch',
+  ];
   expect(await runSample(file, 'sim', { createSimulatedRoom }, result)).toBeGreaterThan(0);
 });
 

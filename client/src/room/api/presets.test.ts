@@ -33,7 +33,7 @@ test('a non-voter sees a tally of the latest message that each tab has sent', as
   ] as const)
     await broadcast(i, word);
   const { quorate } = sim.tab(4);
-  sim.advanceUntil(() => getLatestMessageCounts(quorate.status().nodes)?.tally[0]?.[1] === 2);
+  sim.advanceUntil(() => getLatestMessageCounts(quorate.status().nodes)?.tally[0]?.join() === 'kimbap,2');
   expect(getLatestMessageCounts(quorate.status().nodes)?.tally).toEqual([
     ['kimbap', 2],
     ['pizza', 1],
