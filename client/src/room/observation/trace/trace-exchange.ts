@@ -41,8 +41,8 @@ const maxSummariesWeight = 512;
 const backlogThresholdMs = 2_000;
 /** A node's summary is overdue after this many real ms. During a run, it is repeated every five seconds. */
 const summaryOverdueMs = 6_500;
-/** Number of summaries that a node in a small room may broadcast without an interval. A script's set-up waits for them. */
-const summaryBurst = 6;
+/** Number of summaries that a group's member may broadcast without an interval. A lab's set-up waits for them. */
+const groupSummaryBurst = 6;
 /** The delay between trace requests, in real ms, for a page that is not showing those traces. */
 const backgroundPollDelayMs = 1_000;
 /**
@@ -175,7 +175,7 @@ export class TraceExchange {
       () => this.#summary !== null && controlPlane.broadcast(this.#isSecret ? emptySummary : this.#summary),
       () => getSummaryIntervals(context).urgentMs,
       scheduler,
-      () => (reachability.isLargeRoom ? 1 : summaryBurst),
+      () => (document.group === null ? 1 : groupSummaryBurst),
     );
     this.#routineSummary = new Throttle(
       () => this.#summaryBroadcast.request(),
@@ -271,7 +271,7 @@ export class TraceExchange {
 
   /** Broadcasts this node's latest summary to the room. */
   publishSummary({ events, faultCounts }: WorkerSummary): void {
-    const { self, controlPlane } = this.#context;
+    const { self, controlPlane, document, reachability } = this.#context;
     this.summaries.receive(self, events);
     this.faultCounts.setCounts(self, faultCounts);
     const summary: Summary = { type: 'summary', events: [...events], faultCounts: { ...faultCounts } };
@@ -280,13 +280,18 @@ export class TraceExchange {
       if (!this.#isSecret) controlPlane.broadcast({ type: 'evidence', events: summary.events });
       return;
     }
+    const previousRun = this.#summaryRun;
     this.#summary = summary;
     this.#summaryRun = events[0]?.run ?? null;
     const leadership = events.map(identifyLeadership).join();
     const throttle = leadership === this.#leadership ? this.#routineSummary : this.#summaryBroadcast;
     this.#leadership = leadership;
     // Even an empty summary would show when this node's state changes.
-    if (!this.#isSecret) throttle.request();
+    if (this.#isSecret) return;
+    // Scripts wait for a run's first summary, which one about the previous run must not delay.
+    const isNextRun = previousRun !== null && previousRun !== this.#summaryRun;
+    if (isNextRun && document.group === null && !reachability.isLargeRoom) controlPlane.broadcast(summary);
+    else throttle.request();
   }
 
   receiveSummary(from: NodeId, { events, faultCounts }: Summary): void {
