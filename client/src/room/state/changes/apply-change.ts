@@ -47,6 +47,8 @@ const maxNewRunBytes = 4 * 1024;
 const maxRunBytes = 24 * 1024;
 
 type Runs = RoomDocument['runs'];
+type RunFields = Partial<RunEntry>;
+type Removed = 'all' | readonly string[];
 export type AppliedChange = { readonly document: RoomDocument; readonly coHosts: readonly NodeId[] };
 
 /**
@@ -109,35 +111,35 @@ function assertNoRevivedRun({ runs }: RoomDocument, after: Runs): void {
 
 const reducers: Reducers = {
   start: (document, change, { requester }) => ({ runs: startRun(document, change, requester) }),
-  stop: (document, { run }) => changeRun(document, run, () => ({ running: false })),
-  addServers: (document, change) => limitGrowth(document, addServers(document, change)),
-  retireServers: (document, { run, nodes }) =>
-    changeRun(document, run, ({ servers, retired }) => ({
-      retired: servers.filter((node) => nodes.includes(node) || retired.includes(node)),
-    })),
-  exclude: (document, { run, node, isExcluded }) =>
-    changeRun(document, run, ({ excluded }) => ({
-      excluded: requireGroup(document).members.filter((id) =>
-        id === node ? isExcluded : excluded.includes(id),
-      ),
-    })),
-  pause: (document, change, { requester }) => ({ runs: pauseOrResume(document, change, requester) }),
-  breakpoints: (document, change) => limitGrowth(document, changeBreakpoints(document, change)),
-  breakpointHit: (document, change) => ({ runs: hitBreakpoint(document, change) }),
+  stop: changeRun(() => ({ running: false })),
+  addServers: changeRun(addServers),
+  retireServers: changeRun(({ servers, retired }, { nodes }) => ({
+    retired: servers.filter((node) => nodes.includes(node) || retired.includes(node)),
+  })),
+  exclude: changeRun(({ excluded }, { node, isExcluded }, { version }) => ({
+    excluded: requireGroup(version.document).members.filter((id) =>
+      id === node ? isExcluded : excluded.includes(id),
+    ),
+  })),
+  pause: changeRun(pauseOrResume),
+  breakpoints: changeRun((run, { remove, add }) => limitGrowth(run, changeBreakpoints(run, remove, add))),
+  breakpointHit: changeRun(hitBreakpoint),
   speed(document, { speed }, { version, requester: by }) {
     const original = document.speedOverride?.original ?? document.speed;
     return setSpeed(document, speed, isHostOrCoHost(version.policy, by) ? null : { by, original });
   },
-  faults: (document, change) => limitGrowth(document, changeFaults(document, change)),
-  reveal: (document, change) => changeRun(document, change.run, (run) => revealStrategies(run, change)),
-  endByzantine: (document, { run, node, strategies }) =>
-    changeRun(document, run, ({ revealed }) => ({
-      revealed: revealed.map((entry) =>
-        entry.node === node && strategies.includes(entry.strategy) ? { ...entry, ended: true } : entry,
-      ),
-    })),
-  setVerdict: (document, { run, isAgreementViolated }) =>
-    changeRun(document, run, () => ({ isAgreementViolated })),
+  faults: changeRun((run, { end, add }) => {
+    const faults = replaceEntries(run.faults, end, add);
+    checkFaultCount(faults.length);
+    return limitGrowth(run, { faults });
+  }),
+  reveal: changeRun(revealStrategies),
+  endByzantine: changeRun(({ revealed }, { node, strategies }) => ({
+    revealed: revealed.map((entry) =>
+      entry.node === node && strategies.includes(entry.strategy) ? { ...entry, ended: true } : entry,
+    ),
+  })),
+  setVerdict: changeRun((_, { isAgreementViolated }) => ({ isAgreementViolated })),
   setLesson(document, { lesson }, { signer }) {
     if (lesson !== null) assertNoGroupWork(document);
     return { lesson: lesson && { ...lesson, by: signer } };
@@ -172,12 +174,15 @@ function reduce<Kind extends DocumentChangeKind>(
   return reducers[kind](context.version.document, change, context);
 }
 
-function changeRun(
-  document: RoomDocument,
-  id: RunId,
-  getFields: (run: RunEntry) => Partial<RunEntry>,
-): Partial<RoomDocument> {
-  return { runs: updateRun(document.runs, id, getFields(requireRun(document, id))) };
+/** Returns a reducer that replaces fields of the run which a change names. It throws unless that run is active. */
+function changeRun<Change extends { readonly run: RunId }>(
+  getFields: (run: RunEntry, change: Change, context: ChangeContext) => RunFields,
+) {
+  return (document: RoomDocument, change: Change, context: ChangeContext): Partial<RoomDocument> => {
+    const run = findActiveRun(document, change.run);
+    if (run === null) throw new QuorateError('not-running', 'That run has been stopped.');
+    return { runs: updateRun(document.runs, run.id, getFields(run, change, context)) };
+  };
 }
 
 function startRun(document: RoomDocument, change: ChangeOf<'start'>, startedBy: NodeId): Runs {
@@ -208,22 +213,14 @@ function parseNewRun(run: RunEntry): RunEntry {
   return { ...run, options: mapError('bad-options', Error, () => parsePublicOptions(protocol, run.options)) };
 }
 
-/** Returns the changed runs. Throws a `too-large` error if the active run has grown beyond `maxRunBytes`. */
-function limitGrowth({ runs: before }: RoomDocument, after: Runs): Partial<RoomDocument> {
-  const measure = (runs: Runs): number =>
-    computeEncodedLength({ ...runs.findLast(({ running }) => running), options: null });
-  if (measure(after) <= Math.max(maxRunBytes, measure(before))) return { runs: after };
+/** Returns `fields`. Throws a `too-large` error if they make the run grow beyond `maxRunBytes`. */
+function limitGrowth(run: RunEntry, fields: RunFields): RunFields {
+  const measure = (changed: RunFields): number => computeEncodedLength({ ...run, ...changed, options: null });
+  if (measure(fields) <= Math.max(maxRunBytes, measure({}))) return fields;
   throw new QuorateError('too-large', 'The run is too large. Clear its faults and breakpoints.');
 }
 
-function requireRun(document: RoomDocument, id: RunId): RunEntry {
-  const run = findActiveRun(document, id);
-  if (run !== null) return run;
-  throw new QuorateError('not-running', 'That run has been stopped.');
-}
-
-function addServers(document: RoomDocument, { run: id, servers, committed }: ChangeOf<'addServers'>): Runs {
-  const run = requireRun(document, id);
+function addServers(run: RunEntry, { servers, committed }: ChangeOf<'addServers'>): RunFields {
   const all = v.safeParse(ServerIdListSchema, [...new Set([...run.servers, ...servers])]);
   if (!all.success)
     throw new QuorateError('bad-voters', 'This run has had too many servers: start a new one.');
@@ -233,51 +230,48 @@ function addServers(document: RoomDocument, { run: id, servers, committed }: Cha
     ...(run.returned ?? []).filter(({ node }) => !returning.includes(node)),
     ...returning.flatMap((node) => (committed ? { node, removal: committed } : [])),
   ];
-  return updateRun(document.runs, id, { servers: all.output, retired, returned });
+  return limitGrowth(run, { servers: all.output, retired, returned });
 }
 
 function pauseOrResume(
-  document: RoomDocument,
-  { run: id, paused, until, committed = 0 }: ChangeOf<'pause'>,
-  pausedBy: NodeId,
-): Runs {
-  const { poll } = document;
-  if (!paused && poll?.run === id && isPollAcceptingAnswers(poll))
+  run: RunEntry,
+  { paused, until, committed = 0 }: ChangeOf<'pause'>,
+  { version: { document }, requester }: ChangeContext,
+): RunFields {
+  if (paused) return { paused, pausedBy: requester, stoppedAt: null };
+  if (document.poll?.run === run.id && isPollAcceptingAnswers(document.poll))
     throw new QuorateError('poll-open', 'A poll is open. Close it first.');
-  const run = requireRun(document, id);
-  if (paused) return updateRun(document.runs, id, { paused, pausedBy, stoppedAt: null });
-  if (until === null) return upsertRun(document.runs, resumeRun(run));
-  const breakpoint = {
-    action: 'pause',
-    on: { event: until, afterIndex: committed },
-    untilResume: true,
-  } as const;
+  const resumed = resumeRun(run);
+  if (until === null) return resumed;
+  const on = { event: until, afterIndex: committed };
+  const breakpoint = { action: 'pause', on, untilResume: true } as const;
   const entry = { id: `until-${document.version}`, breakpoint, hitBy: null };
-  return upsertRun(document.runs, addBreakpoints(resumeRun(run), [entry]));
+  return { ...resumed, ...changeBreakpoints(resumed, [], [entry]) };
 }
 
-function changeBreakpoints(document: RoomDocument, { run: id, remove, add }: ChangeOf<'breakpoints'>): Runs {
-  const run = requireRun(document, id);
-  const breakpoints = remove === 'all' ? [] : run.breakpoints.filter((entry) => !remove.includes(entry.id));
-  return upsertRun(document.runs, addBreakpoints({ ...run, breakpoints }, add));
+function changeBreakpoints(run: RunEntry, remove: Removed, add: readonly BreakpointEntry[]): RunFields {
+  const breakpoints = replaceEntries(run.breakpoints, remove, add);
+  if (breakpoints.length <= maxBreakpoints) return { breakpoints };
+  throw new QuorateError('bad-breakpoint', `A run has at most ${maxBreakpoints} breakpoints. Remove some.`);
 }
 
-function hitBreakpoint(document: RoomDocument, change: ChangeOf<'breakpointHit'>): Runs {
-  const run = requireRun(document, change.run);
-  const entry = findPendingBreakpoint(run, change.breakpoint, change.node);
+function hitBreakpoint(run: RunEntry, { breakpoint, node }: ChangeOf<'breakpointHit'>): RunFields {
+  const entry = findPendingBreakpoint(run, breakpoint, node);
   if (entry === null) throw new QuorateError('not-pending', 'That breakpoint has been hit or removed.');
-  return upsertRun(document.runs, recordBreakpointHit(run, entry, change.node));
+  return recordBreakpointHit(run, entry, node);
 }
 
-function changeFaults(document: RoomDocument, { run: id, end, add }: ChangeOf<'faults'>): Runs {
-  const before = requireRun(document, id).faults;
-  const stored = end === 'all' ? [] : before.filter((entry) => !end.includes(entry.id));
-  const faults = [...stored.filter((entry) => !add.some((each) => each.id === entry.id)), ...add];
-  checkFaultCount(faults.length);
-  return updateRun(document.runs, id, { faults });
+/** Removes and adds faults or breakpoints. An added entry replaces one with the same id. */
+function replaceEntries<Entry extends { readonly id: string }>(
+  entries: readonly Entry[],
+  remove: Removed,
+  add: readonly Entry[],
+): Entry[] {
+  const kept = remove === 'all' ? [] : entries.filter(({ id }) => !remove.includes(id));
+  return [...kept.filter(({ id }) => !add.some((each) => each.id === id)), ...add];
 }
 
-function revealStrategies(run: RunEntry, { node, strategies }: ChangeOf<'reveal'>): Partial<RunEntry> {
+function revealStrategies(run: RunEntry, { node, strategies }: ChangeOf<'reveal'>): RunFields {
   if (!run.servers.includes(node))
     throw new QuorateError('unknown-node', `${node} has no server in that run, so it cannot be Byzantine.`);
   const others = run.revealed.filter((entry) => entry.node !== node);
@@ -313,17 +307,4 @@ function countChange(version: RoomDocumentVersion, signer: NodeId): RoomDocument
     .filter(({ by }) => by !== signer)
     .sort((a, b) => isCurrent(a) - isCurrent(b));
   return [...others, { by: signer, count }].slice(-maxDocumentSigners);
-}
-
-/* The life cycle of a run's breakpoints: they are added, may be hit once, and are removed. */
-
-/** Returns the run with more breakpoints. Throws a `QuorateError` if that exceeds the limit. */
-function addBreakpoints(run: RunEntry, added: readonly BreakpointEntry[]): RunEntry {
-  const breakpoints = [
-    ...run.breakpoints.filter(({ id }) => !added.some((each) => each.id === id)),
-    ...added,
-  ];
-  if (breakpoints.length > maxBreakpoints)
-    throw new QuorateError('bad-breakpoint', `A run has at most ${maxBreakpoints} breakpoints. Remove some.`);
-  return { ...run, breakpoints };
 }

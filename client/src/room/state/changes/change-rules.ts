@@ -50,7 +50,9 @@ const revealed = ({ runs }: RoomDocument, { node }: { readonly node: NodeId }) =
 
 /* Common combinations. None includes `inherits`, and those that can take effect late say so in their names. */
 const runControl = { scope: 'activity', witness: 'always', madeAgainst: activity } as const;
+const groupControl = { scope: 'activity', who: may.controllers, witness: 'always' } as const;
 const durableReport = { scope: 'activity', witness: 'never', isDurable: true } as const;
+const durableAutomatic = { ...durableReport, isAutomatic: true } as const;
 const roomControl = { scope: 'room', witness: 'always', madeAgainst: activity } as const;
 const durableSetting = { scope: 'room', who: may.signers, witness: 'always', isDurable: true } as const;
 /** A restriction must hold whatever else has happened, and must not wait for anyone. */
@@ -72,58 +74,33 @@ const changeRules: { readonly [Kind in DocumentChangeKind]: ChangeRule<Kind> } =
   reaffirm: { ...runControl, who: may.controllers, inherits: null, madeAgainst: nothing, isAutomatic: true },
 
   breakpointHit: {
-    ...durableReport,
+    ...durableAutomatic,
     who: may.controllersOrSubject,
     inherits: null,
     madeAgainst: activity,
-    isAutomatic: true,
   },
   reveal: { ...durableReport, who: may.controllersOrSubject, inherits: null, madeAgainst: revealed },
-  endByzantine: {
-    ...durableReport,
-    who: may.controllersOrSubject,
-    inherits: null,
-    madeAgainst: revealed,
-    isAutomatic: true,
-  },
-  setVerdict: {
-    ...durableReport,
-    who: may.controllers,
-    inherits: null,
-    madeAgainst: activity,
-    isAutomatic: true,
-  },
-  countersign: {
-    ...durableReport,
-    who: may.controllers,
-    inherits: null,
-    madeAgainst: nothing,
-    isAutomatic: true,
-  },
+  endByzantine: { ...durableAutomatic, who: may.controllersOrSubject, inherits: null, madeAgainst: revealed },
+  setVerdict: { ...durableAutomatic, who: may.controllers, inherits: null, madeAgainst: activity },
+  countersign: { ...durableAutomatic, who: may.controllers, inherits: null, madeAgainst: nothing },
 
   openPoll: { ...runControl, who: may.controllers, inherits: null },
   advancePoll: { ...runControl, who: may.controllers, inherits: null, madeAgainst: poll },
   withdraw: { ...runControl, who: may.controllers, inherits: null, madeAgainst: poll },
-  recount: { ...durableReport, who: may.controllers, inherits: null, madeAgainst: poll, isAutomatic: true },
+  recount: { ...durableAutomatic, who: may.controllers, inherits: null, madeAgainst: poll },
 
   setLab: {
-    scope: 'activity',
-    who: may.controllers,
-    witness: 'always',
+    ...groupControl,
     madeAgainst: ({ group }) => identifyProgress(group?.lab ?? initialProgress),
     inherits: inheritLab,
   },
   setGroupLesson: {
-    scope: 'activity',
-    who: may.controllers,
-    witness: 'always',
+    ...groupControl,
     madeAgainst: ({ group }) => [group?.lesson?.revision, group?.lesson?.step],
     inherits: inheritLesson,
   },
   setGroupSettings: {
-    scope: 'activity',
-    who: may.controllers,
-    witness: 'always',
+    ...groupControl,
     madeAgainst: ({ group }, { settings }) =>
       Object.entries(group ?? {}).filter(([name]) => name in settings),
     inherits: ({ settings }) => ({ settings }),
@@ -145,12 +122,8 @@ const changeRules: { readonly [Kind in DocumentChangeKind]: ChangeRule<Kind> } =
   },
   join: { ...durableFact, who: may.signersOrSubject, madeAgainst: seatOf },
   claimSeat: { ...durableFact, who: may.signersOrSubject, madeAgainst: seatOf },
-  answerClaim: {
-    ...durableFact,
-    who: may.signersOrTablemates,
-    // Its reducer requires the claim to be open still.
-    madeAgainst: nothing,
-  },
+  // Its reducer requires the claim to be open still.
+  answerClaim: { ...durableFact, who: may.signersOrTablemates, madeAgainst: nothing },
   addSpare: { ...durableFact, who: may.signers, madeAgainst: nothing, isAutomatic: true },
   admit: {
     ...admissionChange,

@@ -5,6 +5,7 @@ import { AdmissionRulesSchema, DisplayNameSchema, NodeIdSchema } from '@quorate/
 import * as v from 'valibot';
 import { GroupSettingsSchema } from '../../../api/groups.js';
 import { maxGroupMembers, maxGroups } from '../../../api/seating.js';
+import { listOf } from '../document/bounded.js';
 import {
   BreakpointEntrySchema,
   BreakpointIdSchema,
@@ -49,7 +50,9 @@ const ActivitySchema: v.GenericSchema<unknown, Pick<RoomDocument, (typeof activi
   RoomDocumentSchema,
   activityFields,
 );
-const FaultIdSchema = v.pipe(v.string(), v.maxLength(64));
+
+const change = <const Kind extends string, Fields extends v.ObjectEntries>(kind: Kind, fields: Fields) =>
+  v.object({ kind: v.literal(kind), ...fields });
 
 /**
  * The changes that can be made to the shared room document. They are plain data, so that they can be sent to
@@ -57,137 +60,120 @@ const FaultIdSchema = v.pipe(v.string(), v.maxLength(64));
  */
 export const DocumentChangeSchema = v.variant('kind', [
   /** Starts a run. If `replaces` is set, it stops the active run instead of failing. */
-  v.object({ kind: v.literal('start'), run: RunEntrySchema, replaces: v.exactOptional(v.boolean()) }),
-  v.object({ kind: v.literal('stop'), run: RunIdSchema }),
+  change('start', { run: RunEntrySchema, replaces: v.exactOptional(v.boolean()) }),
+  change('stop', { run: RunIdSchema }),
   /** Permits servers. `committed` is the leader's epoch and commit index, and matters for those that were retired. */
-  v.object({
-    kind: v.literal('addServers'),
+  change('addServers', {
     run: RunIdSchema,
     servers: ServerIdListSchema,
     committed: v.exactOptional(RemovalSchema),
   }),
   /** Removes non-voting nodes from a run's active servers. */
-  v.object({ kind: v.literal('retireServers'), run: RunIdSchema, nodes: ServerIdListSchema }),
+  change('retireServers', { run: RunIdSchema, nodes: ServerIdListSchema }),
   /** Records that a group continues without one of its members, or that the member has returned. */
-  v.object({ kind: v.literal('exclude'), run: RunIdSchema, node: NodeIdSchema, isExcluded: v.boolean() }),
+  change('exclude', { run: RunIdSchema, node: NodeIdSchema, isExcluded: v.boolean() }),
   /**
    * Pauses or resumes a run. `until` is the protocol event, such as a commit, at which a resumed run pauses
    * again, or null for none.
    */
-  v.object({
-    kind: v.literal('pause'),
+  change('pause', {
     run: RunIdSchema,
     paused: v.boolean(),
     until: v.nullable(v.picklist(pauseTriggers)),
     /** The highest index that any node is known to have committed. */
     committed: v.optional(CounterSchema),
   }),
-  v.object({
-    kind: v.literal('breakpoints'),
+  change('breakpoints', {
     run: RunIdSchema,
     /** The ids of the breakpoints to remove, or `all`. */
-    remove: v.union([v.literal('all'), v.pipe(v.array(BreakpointIdSchema), v.maxLength(maxBreakpoints))]),
-    add: v.pipe(v.array(BreakpointEntrySchema), v.maxLength(maxBreakpoints)),
+    remove: v.union([v.literal('all'), listOf(BreakpointIdSchema, maxBreakpoints)]),
+    add: listOf(BreakpointEntrySchema, maxBreakpoints),
   }),
   /** Records that a node has hit a breakpoint, and pauses the run if that is the breakpoint's action. */
-  v.object({
-    kind: v.literal('breakpointHit'),
-    run: RunIdSchema,
-    breakpoint: BreakpointIdSchema,
-    node: NodeIdSchema,
-  }),
+  change('breakpointHit', { run: RunIdSchema, breakpoint: BreakpointIdSchema, node: NodeIdSchema }),
   /** Sets the speed of the active run, if there is one, and of future runs. */
-  v.object({ kind: v.literal('speed'), speed: RunSpeedSchema }),
-  v.object({
-    kind: v.literal('faults'),
+  change('speed', { speed: RunSpeedSchema }),
+  change('faults', {
     run: RunIdSchema,
     /** The ids of the faults to remove, or `all`. */
-    end: v.union([v.literal('all'), v.pipe(v.array(FaultIdSchema), v.maxLength(maxFaults))]),
-    add: v.pipe(v.array(FaultEntrySchema), v.maxLength(maxFaults)),
+    end: v.union([v.literal('all'), listOf(FaultEntrySchema.entries.id, maxFaults)]),
+    add: listOf(FaultEntrySchema, maxFaults),
   }),
   /** Makes a node's Byzantine strategies public. */
-  v.object({ kind: v.literal('reveal'), ...byzantineFields }),
+  change('reveal', byzantineFields),
   /** Announces that a node which was publicly shown to be Byzantine no longer uses these strategies. */
-  v.object({ kind: v.literal('endByzantine'), ...byzantineFields }),
+  change('endByzantine', byzantineFields),
   /** Announces whether agreement is violated in a run. */
-  v.object({ kind: v.literal('setVerdict'), run: RunIdSchema, isAgreementViolated: v.boolean() }),
+  change('setVerdict', { run: RunIdSchema, isAgreementViolated: v.boolean() }),
   /** Sets whether tabs stay connected to the signaling server. */
-  v.object({ kind: v.literal('signalingEnabled'), wanted: v.boolean() }),
+  change('signalingEnabled', { wanted: v.boolean() }),
   /** Opens a poll, replacing the previous one. */
-  v.object({ kind: v.literal('openPoll'), content: PollContentSchema }),
+  change('openPoll', { content: PollContentSchema }),
   /** Moves the poll to a later phase. `outcome` is set when the result is revealed. */
-  v.object({
-    kind: v.literal('advancePoll'),
+  change('advancePoll', {
     serial: CounterSchema,
     phase: v.picklist(pollPhases),
     outcome: v.nullable(PollOutcomeSchema),
   }),
   /** Corrects the answer counts of a poll whose result has been published. */
-  v.object({
-    kind: v.literal('recount'),
-    serial: CounterSchema,
-    ...v.pick(PollOutcomeSchema, ['first', 'last']).entries,
-  }),
-  v.object({ kind: v.literal('withdraw'), serial: CounterSchema }),
-  v.object({ kind: v.literal('setLesson'), lesson: v.nullable(LessonProgressSchema) }),
-  v.object({ kind: v.literal('setLessonView'), view: LessonViewSchema, reached: CounterSchema }),
-  v.object({ kind: v.literal('setGroupLesson'), lesson: GroupLessonSchema }),
+  change('recount', { serial: CounterSchema, ...v.pick(PollOutcomeSchema, ['first', 'last']).entries }),
+  change('withdraw', { serial: CounterSchema }),
+  change('setLesson', { lesson: v.nullable(LessonProgressSchema) }),
+  change('setLessonView', { view: LessonViewSchema, reached: CounterSchema }),
+  change('setGroupLesson', { lesson: GroupLessonSchema }),
   /** Forms groups, or dissolves them if `seating` is null. Either ends the current assignment. */
-  v.object({ kind: v.literal('setSeating'), seating: v.nullable(SeatingSchema) }),
+  change('setSeating', { seating: v.nullable(SeatingSchema) }),
   /** Moves tabs to groups, as a teacher. */
-  v.object({
-    kind: v.literal('seat'),
-    seats: v.pipe(
-      v.array(v.object({ node: NodeIdSchema, group: v.nullable(GroupNumberSchema) })),
-      v.maxLength(maxGroups * maxGroupMembers),
+  change('seat', {
+    seats: listOf(
+      v.object({ node: NodeIdSchema, group: v.nullable(GroupNumberSchema) }),
+      maxGroups * maxGroupMembers,
     ),
   }),
   /** Records a student's own choice of a group, which is only a claim once the seating is fixed. */
-  v.object({ kind: v.literal('join'), node: NodeIdSchema, group: GroupNumberSchema }),
-  v.object({ kind: v.literal('claimSeat'), ...SeatClaimSchema.entries }),
+  change('join', { node: NodeIdSchema, group: GroupNumberSchema }),
+  change('claimSeat', SeatClaimSchema.entries),
   /** Confirms or declines a claim. A student's `checkpoint` is ignored, and their answer never starts an epoch. */
-  v.object({
-    kind: v.literal('answerClaim'),
+  change('answerClaim', {
     claim: SeatClaimSchema,
     isConfirmed: v.boolean(),
     admitted,
     checkpoint: v.nullable(LabCheckpointSchema),
   }),
   /** Starts an activity in every group, or ends it if `start` is null. */
-  v.object({
-    kind: v.literal('assign'),
+  change('assign', {
     start: v.nullable(
       v.object({ serial: CounterSchema, activity: GroupActivitySchema, groups: GroupListSchema }),
     ),
   }),
-  v.object({ kind: v.literal('pauseGroups'), paused: v.boolean() }),
-  v.object({ kind: v.literal('moveGroups'), round: RoundSchema }),
-  v.object({ kind: v.literal('setLab'), lab: LabProgressSchema }),
+  change('pauseGroups', { paused: v.boolean() }),
+  change('moveGroups', { round: RoundSchema }),
+  change('setLab', { lab: LabProgressSchema }),
   /** Changes nothing, but gives a group's version a signer whom the other members accept. */
-  v.object({ kind: v.literal('countersign') }),
+  change('countersign', {}),
   /** Returns to the activity of a replaced version of the room document. */
-  v.object({ kind: v.literal('restoreActivity'), activity: ActivitySchema }),
+  change('restoreActivity', { activity: ActivitySchema }),
   /** Changes nothing, but outranks the controls that an absent person has made alone. */
-  v.object({ kind: v.literal('reaffirm') }),
+  change('reaffirm', {}),
   /** Replaces the settings that it names. */
-  v.object({ kind: v.literal('setGroupSettings'), settings: GroupSettingsSchema }),
-  v.object({ kind: v.literal('setStudentPermissions'), permissions: v.picklist(studentPermissionLevels) }),
-  v.object({ kind: v.literal('recordParticipation'), wanted: v.boolean() }),
-  v.object({ kind: v.literal('setPresets'), presets: PresetValuesSchema }),
+  change('setGroupSettings', { settings: GroupSettingsSchema }),
+  change('setStudentPermissions', { permissions: v.picklist(studentPermissionLevels) }),
+  change('recordParticipation', { wanted: v.boolean() }),
+  change('setPresets', { presets: PresetValuesSchema }),
   /** Redacts a word on every screen. */
-  v.object({ kind: v.literal('hideWord'), word: HiddenWordSchema }),
-  v.object({ kind: v.literal('showWord'), word: HiddenWordSchema }),
-  v.object({ kind: v.literal('rename'), node: NodeIdSchema, name: DisplayNameSchema }),
-  v.object({ kind: v.literal('lock'), admitted }),
-  v.object({ kind: v.literal('unlock') }),
-  v.object({ kind: v.literal('remove'), nodes: MemberIdsSchema, admitted }),
+  change('hideWord', { word: HiddenWordSchema }),
+  change('showWord', { word: HiddenWordSchema }),
+  change('rename', { node: NodeIdSchema, name: DisplayNameSchema }),
+  change('lock', { admitted }),
+  change('unlock', {}),
+  change('remove', { nodes: MemberIdsSchema, admitted }),
   /** Allows a tab to join although it was removed or the room is locked. */
-  v.object({ kind: v.literal('admit'), node: NodeIdSchema }),
+  change('admit', { node: NodeIdSchema }),
   /** Records a spare node, and removes any other that has its slot. */
-  v.object({ kind: v.literal('addSpare'), spare: SpareSchema, admitted }),
-  v.object({ kind: v.literal('appoint'), node: NodeIdSchema }),
-  v.object({ kind: v.literal('dismiss'), node: NodeIdSchema, admitted }),
-  v.object({ kind: v.literal('end') }),
+  change('addSpare', { spare: SpareSchema, admitted }),
+  change('appoint', { node: NodeIdSchema }),
+  change('dismiss', { node: NodeIdSchema, admitted }),
+  change('end', {}),
 ]);
 export type DocumentChange = v.InferOutput<typeof DocumentChangeSchema>;
 export type DocumentChangeKind = DocumentChange['kind'];

@@ -1,17 +1,23 @@
-import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
+import { nextCounterValue } from '@quorate/protocols/core';
 import { QuorateError } from '../../../api/error.js';
 import { resumeRun } from '../document/breakpoints.js';
 import { findActiveRun, type RoomDocument, updateRun } from '../document/document.js';
-import { isPollAcceptingAnswers, type Poll, type PollContent, pollPhases } from '../document/poll.js';
+import { isPollAcceptingAnswers, type Poll, pollPhases } from '../document/poll.js';
 import { assertNoGroupWork } from './activity-checks.js';
 import type { Reducers } from './changes.js';
 
-type Fields = Pick<RoomDocument, 'poll' | 'runs'>;
-
 export const pollReducers = {
-  openPoll(document, { content }, { signer }) {
+  /** Replaces any previous poll, and pauses the run that the new one is about. */
+  openPoll(document, { content }, { signer: by }) {
     assertNoGroupWork(document);
-    return openPoll(document, content, signer);
+    const serial = nextCounterValue(document.version);
+    const poll: Poll = { ...content, serial, by, phase: 'open', outcome: null };
+    if (content.run === null) return { poll };
+    const run = findActiveRun(document, content.run);
+    if (run === null)
+      throw new QuorateError('not-running', 'The run that the poll is about has been stopped.');
+    const runs = updateRun(document.runs, run.id, { paused: true });
+    return { poll: { ...poll, keepsRunPaused: run.paused }, runs };
   },
   /** A poll never moves back. Its run resumes when it stops accepting answers, unless `keepsRunPaused` is set. */
   advancePoll(document, { serial, phase, outcome }) {
@@ -37,29 +43,10 @@ export const pollReducers = {
 } satisfies Partial<Reducers>;
 
 /**
- * Returns the document fields after `by` opens a poll. The poll replaces any previous one and pauses the run
- * that it is about.
- */
-function openPoll(document: RoomDocument, content: PollContent, by: NodeId): Fields {
-  const poll: Poll = {
-    ...content,
-    serial: nextCounterValue(document.version),
-    by,
-    phase: 'open',
-    outcome: null,
-  };
-  if (content.run === null) return { poll, runs: document.runs };
-  const run = findActiveRun(document, content.run);
-  if (run === null) throw new QuorateError('not-running', 'The run that the poll is about has been stopped.');
-  const keepsRunPaused = run.paused;
-  return { poll: { ...poll, keepsRunPaused }, runs: updateRun(document.runs, content.run, { paused: true }) };
-}
-
-/**
  * Returns the poll, or null if the run that it is about has ended. A leftover poll would block students from
  * acting on the next run.
  */
-export function getPollIfRunActive({ poll, runs }: Fields): Poll | null {
+export function getPollIfRunActive({ poll, runs }: Pick<RoomDocument, 'poll' | 'runs'>): Poll | null {
   const run = poll?.run ?? null;
   return run === null || runs.some(({ id, running }) => id === run && running) ? poll : null;
 }

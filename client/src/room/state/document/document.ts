@@ -13,6 +13,7 @@ import {
 } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import type { CurrentGroup, RoomInfo, SuggestedCommandValues } from '../../../api/types.js';
+import { listOf, NameSchema, ReadonlyNodesSchema } from './bounded.js';
 import { GroupWorkSchema } from './group-work.js';
 import { LessonSchema } from './lesson.js';
 import { PollSchema } from './poll.js';
@@ -40,8 +41,8 @@ const maxStoppedRunsBytes = 16 * 1024;
 const maxActivityBytes = 384 * 1024;
 
 export const RunSpeedSchema = v.pipe(v.number(), v.minValue(minClusterSpeed), v.maxValue(1));
-export const FaultEntrySchema = v.object({ id: v.pipe(v.string(), v.maxLength(64)), fault: faultSchema });
-export const BreakpointIdSchema = v.pipe(v.string(), v.maxLength(64));
+export const FaultEntrySchema = v.object({ id: NameSchema, fault: faultSchema });
+export const BreakpointIdSchema = NameSchema;
 export const BreakpointEntrySchema = v.object({
   id: BreakpointIdSchema,
   breakpoint: breakpointSchema,
@@ -57,7 +58,6 @@ const RevealedByzantineStrategySchema = v.object({
   strategy: v.picklist(byzantineBehaviourNames),
   ended: v.optional(v.boolean(), false),
 });
-const GroupMembersSchema = v.pipe(v.array(NodeIdSchema), v.maxLength(maxVoters), v.readonly());
 export const RemovalSchema = v.object({ epoch: CounterSchema, index: CounterSchema });
 const protocolNames: readonly string[] = [...listProtocolNames(), 'custom'];
 export const RunEntrySchema = v.object({
@@ -77,35 +77,30 @@ export const RunEntrySchema = v.object({
    * The nodes in `servers` that were removed from the voters, or whose addition failed. Other servers ignore
    * their messages.
    */
-  retired: v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(maxServers)), []),
+  retired: v.optional(listOf(NodeIdSchema, maxServers), []),
   /** The servers that were retired and are permitted again, with what was committed then. See `Removal`. */
-  returned: v.exactOptional(
-    v.pipe(v.array(v.object({ node: NodeIdSchema, removal: RemovalSchema })), v.maxLength(maxServers)),
-  ),
+  returned: v.exactOptional(listOf(v.object({ node: NodeIdSchema, removal: RemovalSchema }), maxServers)),
   /** The protocol's options, as returned by `parsePublicOptions` on the host. */
   options: v.custom<unknown>((options) => typeof options === 'object' && options !== null),
   /** The members of a group who have left or been continued without. They are not voters until they return. */
-  excluded: GroupMembersSchema,
+  excluded: ReadonlyNodesSchema,
   /** Set if the run has started by itself, because these people joined or left the table. */
-  turnover: v.exactOptional(v.object({ joined: GroupMembersSchema, left: GroupMembersSchema })),
+  turnover: v.exactOptional(v.object({ joined: ReadonlyNodesSchema, left: ReadonlyNodesSchema })),
   /** The tab that requested the run. */
   startedBy: v.optional(NodeIdSchema),
   pausedBy: v.optional(v.nullable(NodeIdSchema)),
   running: v.boolean(),
   speed: RunSpeedSchema,
   paused: v.boolean(),
-  breakpoints: v.optional(v.pipe(v.array(BreakpointEntrySchema), v.maxLength(maxBreakpoints)), []),
+  breakpoints: v.optional(listOf(BreakpointEntrySchema, maxBreakpoints), []),
   /** The chosen event at which the run has paused. Null if it is running or was paused manually. */
   stoppedAt: v.nullable(v.picklist(pauseTriggers)),
-  faults: v.pipe(v.array(FaultEntrySchema), v.maxLength(maxFaults)),
+  faults: listOf(FaultEntrySchema, maxFaults),
   /**
    * The Byzantine strategies that have been revealed in this run. Secret ones never appear in the document.
    */
   revealed: v.optional(
-    v.pipe(
-      v.array(RevealedByzantineStrategySchema),
-      v.maxLength(maxServers * byzantineBehaviourNames.length),
-    ),
+    listOf(RevealedByzantineStrategySchema, maxServers * byzantineBehaviourNames.length),
     [],
   ),
   /**
@@ -180,25 +175,19 @@ export const RoomDocumentSchema = v.object({
    * For each signer (the host or a co-host), the number of its latest change that this version includes. The
    * signer detects from it that a change was overwritten.
    */
-  changes: v.pipe(
-    v.array(v.object({ by: NodeIdSchema, count: CounterSchema })),
-    v.maxLength(maxDocumentSigners),
-  ),
+  changes: listOf(v.object({ by: NodeIdSchema, count: CounterSchema }), maxDocumentSigners),
   studentPermissions: v.picklist(studentPermissionLevels),
-  names: v.pipe(
-    v.array(v.object({ node: NodeIdSchema, name: DisplayNameSchema })),
-    v.maxLength(maxRenamedTabs),
-  ),
+  names: listOf(v.object({ node: NodeIdSchema, name: DisplayNameSchema }), maxRenamedTabs),
   admission: AdmissionRulesSchema,
   removed: RoomPolicySchema.entries.removed,
-  spares: v.optional(v.pipe(v.array(SpareSchema), v.maxLength(2 * signalingLimits.maxMembers)), []),
+  spares: v.optional(listOf(SpareSchema, 2 * signalingLimits.maxMembers), []),
   /** True if the host has ended the room permanently. */
   ended: v.boolean(),
   /** The speed at which future runs start. */
   speed: RunSpeedSchema,
   /** The student who set `speed`, if one did, and the teacher's speed, which that student's removal restores. */
   speedOverride: v.exactOptional(v.nullable(v.object({ by: NodeIdSchema, original: RunSpeedSchema }))),
-  runs: v.pipe(v.array(RunEntrySchema), v.maxLength(maxRunsInDocument)),
+  runs: listOf(RunEntrySchema, maxRunsInDocument),
   /** False if all tabs must run without the signaling server. */
   signalingEnabled: v.optional(v.boolean(), true),
   /** The current poll, or null if there is none. */
@@ -216,7 +205,7 @@ export const RoomDocumentSchema = v.object({
   /** See `RoomInfo.participation`. */
   participation: v.optional(v.nullable(v.object({ exempt: v.nullable(CounterSchema) })), null),
   /** Words that are redacted on every screen. */
-  hiddenWords: v.optional(v.pipe(v.array(HiddenWordSchema), v.maxLength(maxHiddenWords)), []),
+  hiddenWords: v.optional(listOf(HiddenWordSchema, maxHiddenWords), []),
 });
 
 export type GroupState = Omit<CurrentGroup, 'own' | 'actingMember'>;
@@ -261,23 +250,7 @@ export function createRoomDocument(
 }
 
 /** Returns the `RoomInfo` fields that come from the document, with defaults if it has not arrived yet. */
-export function getRoomSettings(
-  document: RoomDocument | null,
-): Pick<
-  RoomInfo,
-  | 'studentPermissions'
-  | 'participation'
-  | 'presets'
-  | 'hiddenWords'
-  | 'signalingEnabled'
-  | 'lastProtocol'
-  | 'lastStartedBy'
-  | 'turnover'
-  | 'pausedBy'
-  | 'lesson'
-  | 'groupWork'
-  | 'replaced'
-> {
+export function getRoomSettings(document: RoomDocument | null) {
   return {
     studentPermissions: document?.studentPermissions ?? 'own-node',
     participation: document?.participation ?? null,
@@ -291,7 +264,7 @@ export function getRoomSettings(
     lesson: document?.lesson ?? null,
     groupWork: document?.groupWork ?? null,
     replaced: document?.replaced ?? [],
-  };
+  } satisfies Partial<RoomInfo>;
 }
 
 /** Returns the number of the latest change by `signer` that the document includes, or 0. */

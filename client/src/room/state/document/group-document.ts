@@ -10,6 +10,7 @@ import { maxGroupMembers } from '../../../api/seating.js';
 import type { GroupAssignment, GroupLessonProgress, LabProgress } from '../../../api/types.js';
 import type { SignatureVerifier } from '../../../net/index.js';
 import { deriveNodeId } from '../../../node/index.js';
+import { listOf } from './bounded.js';
 import { type RoomDocument, RoomDocumentSchema, type RunEntry } from './document.js';
 import { GroupAnswerSchema, GroupNumberSchema } from './group-work.js';
 import { LabProgressSchema, mergeResults, RoundResultsSchema, toOutcomes } from './lab.js';
@@ -34,7 +35,11 @@ export type GroupKey = v.InferOutput<typeof GroupKeySchema>;
 
 /** It exceeds a full group and its host, so a truncated list of authors always names an outsider. */
 export const maxAuthors = maxGroupMembers + 2;
-const AuthorsSchema = v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(maxAuthors)), []);
+const AuthorsSchema = v.optional(listOf(NodeIdSchema, maxAuthors), []);
+const ClosedQuestionSchema = v.object({
+  question: GroupAnswerSchema.entries.question,
+  answers: listOf(v.omit(GroupAnswerSchema, ['question']), maxGroupMembers),
+});
 
 /**
  * A group document has the fields of the room document that describe an activity, and takes their place for the
@@ -55,15 +60,7 @@ const GroupDocumentSchema = v.object({
   /** The results that were reached in this document. Each member adds the solved ones to their record. */
   results: RoundResultsSchema,
   /** For each closed question, the answers that the member who closed it had received. Later ones do not count. */
-  closed: v.pipe(
-    v.array(
-      v.object({
-        question: GroupAnswerSchema.entries.question,
-        answers: v.pipe(v.array(v.omit(GroupAnswerSchema, ['question'])), v.maxLength(maxGroupMembers)),
-      }),
-    ),
-    v.maxLength(maxScenes),
-  ),
+  closed: listOf(ClosedQuestionSchema, maxScenes),
 });
 export type GroupDocument = Omit<v.InferOutput<typeof GroupDocumentSchema>, 'lab'> & {
   readonly lab: Omit<LabProgress, 'verdicts' | 'solved'> | null;

@@ -2,6 +2,7 @@ import { CounterSchema } from '@quorate/protocols/core';
 import { NodeIdSchema, signalingLimits } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { maxGroupMembers, maxGroups } from '../../../api/seating.js';
+import { oneUpTo, readonlyListOf, textUpTo } from './bounded.js';
 import { LabProgressSchema } from './lab.js';
 import { WordingSchema } from './lesson.js';
 
@@ -11,11 +12,10 @@ const maxGroupAnswers = maxAnswersPerSeat * maxGroupMembers;
 /** Maximum number of claims, and of former seats. A key has one entry in each list, so it cannot displace another's. */
 export const maxSeatEntries = signalingLimits.maxMembers;
 
-const NameSchema = v.pipe(v.string(), v.maxLength(80));
-const countUpTo = (max: number) => v.pipe(CounterSchema, v.minValue(1), v.maxValue(max));
+const NameSchema = textUpTo(80);
 
-export const GroupNumberSchema = countUpTo(maxGroups);
-export const RoundSchema = countUpTo(16);
+export const GroupNumberSchema = oneUpTo(maxGroups);
+export const RoundSchema = oneUpTo(16);
 
 export const GroupListSchema = v.pipe(
   v.array(
@@ -33,7 +33,7 @@ export const GroupListSchema = v.pipe(
 );
 
 export const SeatingSchema = v.object({
-  size: countUpTo(maxGroupMembers),
+  size: oneUpTo(maxGroupMembers),
   seating: v.picklist(['dealt', 'choice']),
   includesHost: v.boolean(),
   groups: GroupListSchema,
@@ -56,7 +56,7 @@ export const SeatClaimSchema = v.object({
 });
 const FormerSeatsSchema = v.object({
   node: NodeIdSchema,
-  numbers: v.pipe(v.array(GroupNumberSchema), v.maxLength(maxGroups), v.readonly()),
+  numbers: readonlyListOf(GroupNumberSchema, maxGroups),
 });
 export const LabCheckpointSchema = v.pick(LabProgressSchema, [
   'revision',
@@ -66,34 +66,24 @@ export const LabCheckpointSchema = v.pick(LabProgressSchema, [
   'solved',
 ]);
 
+const GenerationSchema = v.object({ number: GroupNumberSchema, generation: CounterSchema });
+const GroupCheckpointSchema = v.object({ ...LabCheckpointSchema.entries, number: GroupNumberSchema });
+const AssignmentSchema = v.object({
+  serial: CounterSchema,
+  activity: GroupActivitySchema,
+  paused: v.boolean(),
+  move: v.nullable(v.object({ serial: CounterSchema, round: RoundSchema })),
+  generations: v.exactOptional(readonlyListOf(GenerationSchema, maxGroups)),
+  checkpoints: v.exactOptional(readonlyListOf(GroupCheckpointSchema, maxGroups)),
+});
+
 /** Validates a `GroupWork`. */
 export const GroupWorkSchema = v.object({
   ...SeatingSchema.entries,
-  claims: v.exactOptional(v.pipe(v.array(SeatClaimSchema), v.maxLength(maxSeatEntries), v.readonly())),
+  claims: v.exactOptional(readonlyListOf(SeatClaimSchema, maxSeatEntries)),
   hasStarted: v.exactOptional(v.boolean()),
-  formerSeats: v.exactOptional(v.pipe(v.array(FormerSeatsSchema), v.maxLength(maxSeatEntries), v.readonly())),
-  assignment: v.nullable(
-    v.object({
-      serial: CounterSchema,
-      activity: GroupActivitySchema,
-      paused: v.boolean(),
-      move: v.nullable(v.object({ serial: CounterSchema, round: RoundSchema })),
-      generations: v.exactOptional(
-        v.pipe(
-          v.array(v.object({ number: GroupNumberSchema, generation: CounterSchema })),
-          v.maxLength(maxGroups),
-          v.readonly(),
-        ),
-      ),
-      checkpoints: v.exactOptional(
-        v.pipe(
-          v.array(v.object({ ...LabCheckpointSchema.entries, number: GroupNumberSchema })),
-          v.maxLength(maxGroups),
-          v.readonly(),
-        ),
-      ),
-    }),
-  ),
+  formerSeats: v.exactOptional(readonlyListOf(FormerSeatsSchema, maxSeatEntries)),
+  assignment: v.nullable(AssignmentSchema),
 });
 
 export const GroupAnswerSchema = v.object({ question: NameSchema, node: NodeIdSchema, choice: NameSchema });

@@ -2,10 +2,11 @@ import { CounterSchema, maxVoters } from '@quorate/protocols/core';
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import type { LabProgress } from '../../../api/labs.js';
-import { FactsSchema, NameSchema, NodesSchema, OptionalNodesSchema } from './lesson.js';
+import { listOf, NameSchema, NodesSchema, oneUpTo, ReadonlyNodesSchema, readonlyListOf } from './bounded.js';
+import { FactsSchema } from './lesson.js';
 
 const maxRounds = 8;
-const RoundSchema = v.pipe(CounterSchema, v.minValue(1), v.maxValue(maxRounds));
+const RoundSchema = oneUpTo(maxRounds);
 
 /**
  * Validates the shape and size of a `LabProgress`. It does not check that the round, the goal, the verdicts or
@@ -19,12 +20,8 @@ export const LabProgressSchema = v.object({
   attemptId: CounterSchema,
   move: CounterSchema,
   players: NodesSchema,
-  absent: OptionalNodesSchema,
-  setback: v.exactOptional(
-    v.object({
-      cause: v.picklist(['absent', 'timeout', 'moved']),
-    }),
-  ),
+  absent: v.exactOptional(ReadonlyNodesSchema),
+  setback: v.exactOptional(v.object({ cause: v.picklist(['absent', 'timeout', 'moved']) })),
   intervention: v.exactOptional(
     v.object({ kind: v.picklist(['restart', 'skip', 'reopen']), by: NodeIdSchema, revision: CounterSchema }),
   ),
@@ -33,16 +30,16 @@ export const LabProgressSchema = v.object({
   goal: v.nullable(NameSchema),
   facts: FactsSchema,
   reached: v.exactOptional(v.object({ verdict: v.exactOptional(NameSchema) })),
-  incarnations: v.exactOptional(v.pipe(v.array(CounterSchema), v.maxLength(maxVoters), v.readonly())),
+  incarnations: v.exactOptional(readonlyListOf(CounterSchema, maxVoters)),
   confirmedCrashes: NodesSchema,
   verdict: v.nullable(NameSchema),
-  verdicts: v.pipe(v.array(v.nullable(NameSchema)), v.maxLength(maxRounds), v.readonly()),
-  solved: v.exactOptional(v.pipe(v.array(RoundSchema), v.maxLength(maxRounds), v.readonly())),
+  verdicts: readonlyListOf(v.nullable(NameSchema), maxRounds),
+  solved: v.exactOptional(readonlyListOf(RoundSchema, maxRounds)),
 });
 
 /** The outcome of an attempt at a round. */
 const RoundResultSchema = v.object({ round: RoundSchema, verdict: NameSchema, isSolved: v.boolean() });
-export const RoundResultsSchema = v.pipe(v.array(RoundResultSchema), v.maxLength(maxRounds));
+export const RoundResultsSchema = listOf(RoundResultSchema, maxRounds);
 export type RoundResult = v.InferOutput<typeof RoundResultSchema>;
 
 type Outcomes = Pick<LabProgress, 'verdicts' | 'solved'>;

@@ -3,6 +3,7 @@ import { computeEncodedLength } from '@quorate/protocols/encoding';
 import { byzantineStrategies } from '@quorate/runtime/faults';
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
+import { listOf, NameSchema, NodesSchema, oneUpTo, ReadonlyNodesSchema, readonlyListOf } from './bounded.js';
 
 export const maxScenes = 10;
 /**
@@ -13,10 +14,7 @@ const maxFactsLength = 8_192;
 /** Maximum size of a `LessonWording`. Every version of the room document carries it to every tab. */
 const maxWordingBytes = 8_192;
 
-const StepNumberSchema = v.pipe(CounterSchema, v.minValue(1), v.maxValue(maxScenes));
-export const NameSchema = v.pipe(v.string(), v.maxLength(64));
-export const NodesSchema = v.pipe(v.array(NodeIdSchema), v.maxLength(maxVoters));
-export const OptionalNodesSchema = v.exactOptional(v.pipe(NodesSchema, v.readonly()));
+const StepNumberSchema = oneUpTo(maxScenes);
 export const FactsSchema = v.pipe(
   v.record(NameSchema, v.union([v.string(), v.pipe(v.number(), v.finite()), v.array(v.string())])),
   v.check((facts) => JSON.stringify(facts).length <= maxFactsLength, 'are too large'),
@@ -38,7 +36,7 @@ const SceneSchema = v.object({
   step: NameSchema,
   facts: FactsSchema,
   task: v.exactOptional(TaskSchema),
-  crashed: v.exactOptional(v.pipe(v.array(CrashedNodeSchema), v.maxLength(maxVoters), v.readonly())),
+  crashed: v.exactOptional(readonlyListOf(CrashedNodeSchema, maxVoters)),
 });
 
 /**
@@ -48,14 +46,14 @@ const SceneSchema = v.object({
 export const LessonProgressSchema = v.object({
   id: NameSchema,
   status: v.picklist(['running', 'waiting', 'interrupted']),
-  scenes: v.pipe(v.array(SceneSchema), v.maxLength(maxScenes)),
+  scenes: listOf(SceneSchema, maxScenes),
   wording: v.exactOptional(WordingSchema),
   language: v.exactOptional(NameSchema),
   isSimulated: v.exactOptional(v.boolean()),
   replayTo: v.exactOptional(StepNumberSchema),
-  awaited: OptionalNodesSchema,
-  formerVoters: OptionalNodesSchema,
-  excluded: OptionalNodesSchema,
+  awaited: v.exactOptional(ReadonlyNodesSchema),
+  formerVoters: v.exactOptional(ReadonlyNodesSchema),
+  excluded: v.exactOptional(ReadonlyNodesSchema),
   changed: v.exactOptional(v.picklist(['roles', 'question'])),
 });
 
@@ -77,5 +75,5 @@ export const GroupLessonSchema = v.object({
   step: StepNumberSchema,
   furthestStep: StepNumberSchema,
   view: v.nullable(LessonViewSchema),
-  formerVoters: OptionalNodesSchema,
+  formerVoters: v.exactOptional(ReadonlyNodesSchema),
 });

@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { QuorateError } from '../../../api/error.js';
 import { maxChoiceLength, maxReplyLength } from '../../../api/limits.js';
 import type { CurrentGroup } from '../../../api/types.js';
+import { listOf, textUpTo } from './bounded.js';
 import { RunIdSchema } from './run-id.js';
 
 /**
@@ -13,25 +14,22 @@ import { RunIdSchema } from './run-id.js';
 export const pollPhases = ['open', 'discuss', 'closed', 'revealed'] as const;
 
 const maxChoices = 10;
-const text = (maxLength: number) => v.pipe(v.string(), v.maxLength(maxLength));
 const ChoiceSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(maxChoices - 1));
 /** The number of answers for each choice. */
-const CountsSchema = v.pipe(v.array(CounterSchema), v.maxLength(maxChoices));
+const CountsSchema = listOf(CounterSchema, maxChoices);
 
 /** The content of a poll. `topic` identifies the question, and the UI supplies its wording. */
-const pollContent = {
+export const PollContentSchema = v.object({
   /** The run that is paused while answers are collected, or null if the poll is not about a run. */
   run: v.nullable(RunIdSchema),
-  topic: text(32),
+  topic: textUpTo(32),
   /** The teacher's question and its scenario, the warm-up poll's word, or the name of a lesson's step. */
-  about: v.pipe(v.array(text(400)), v.maxLength(4)),
-  choices: v.pipe(v.array(text(maxChoiceLength)), v.minLength(2), v.maxLength(maxChoices)),
-};
-export const PollContentSchema = v.object(pollContent);
-export type PollContent = v.InferOutput<typeof PollContentSchema>;
+  about: listOf(textUpTo(400), 4),
+  choices: v.pipe(v.array(textUpTo(maxChoiceLength)), v.minLength(2), v.maxLength(maxChoices)),
+});
 
 /** The feedback on each choice. It is empty for a choice that has none. */
-export const RepliesSchema = v.pipe(v.array(text(maxReplyLength)), v.maxLength(maxChoices));
+export const RepliesSchema = listOf(textUpTo(maxReplyLength), maxChoices);
 
 export const PollOutcomeSchema = v.object({
   /** The index of the correct choice, or null if there is none. */
@@ -46,7 +44,7 @@ export const PollOutcomeSchema = v.object({
 });
 
 export const PollSchema = v.object({
-  ...pollContent,
+  ...PollContentSchema.entries,
   /** Distinguishes consecutive polls. */
   serial: CounterSchema,
   /** The tab that opened the poll. Answers are sent only to that tab. */

@@ -5,19 +5,20 @@ import * as v from 'valibot';
 import { maxPictureLength } from '../../../api/limits.js';
 import { maxGroupMembers, maxGroups } from '../../../api/seating.js';
 import type { GroupReport } from '../../../api/types.js';
+import { listOf, NodesSchema, textUpTo } from '../document/bounded.js';
 import { RunEntrySchema } from '../document/document.js';
 import { GroupKeySchema } from '../document/group-document.js';
 import { AnswerTalliesSchema } from '../document/group-work.js';
 import { LabProgressSchema } from '../document/lab.js';
-import { GroupLessonSchema, NodesSchema } from '../document/lesson.js';
+import { GroupLessonSchema } from '../document/lesson.js';
 import { maxGroupRecords } from '../document/member-record.js';
 import { SignedBodySchema } from '../document/signed.js';
 import { StoredChangesSchema } from './own-changes.js';
 
 export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object({
-  members: v.pipe(
-    v.array(v.object({ id: NodeIdSchema, availability: v.picklist(['up', 'crashed', 'closed', 'silent']) })),
-    v.maxLength(maxGroupMembers),
+  members: listOf(
+    v.object({ id: NodeIdSchema, availability: v.picklist(['up', 'crashed', 'closed', 'silent']) }),
+    maxGroupMembers,
   ),
   run: v.nullable(
     v.object({
@@ -29,15 +30,12 @@ export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object
       hasFaults: v.boolean(),
       hasEquivocation: v.boolean(),
       byzantineNodes: NodesSchema,
-      decided: v.pipe(
-        v.array(v.pipe(v.string(), v.maxLength(maxCommandTextLength))),
-        v.maxLength(maxRecentCommands),
-      ),
+      decided: listOf(textUpTo(maxCommandTextLength), maxRecentCommands),
     }),
   ),
   lab: v.nullable(LabProgressSchema),
   lesson: v.nullable(GroupLessonSchema),
-  picture: v.nullable(v.pipe(v.string(), v.maxLength(maxPictureLength))),
+  picture: v.nullable(textUpTo(maxPictureLength)),
   answers: AnswerTalliesSchema,
   durationsMs: v.object({
     noQuorum: v.nullable(CounterSchema),
@@ -61,19 +59,17 @@ export type StoredGroupDocument = v.InferOutput<typeof StoredGroupDocumentSchema
 export const StoredGroupsSchema = v.object({
   ...StoredGroupDocumentSchema.entries,
   /** The documents of earlier assignments, oldest first. */
-  earlier: v.pipe(v.array(StoredGroupDocumentSchema), v.maxLength(maxEarlierGroupDocuments)),
-  records: v.optional(v.pipe(v.array(SignedBodySchema), v.maxLength(maxGroupRecords + 1)), []),
-  reports: v.pipe(
-    v.array(
-      v.object({
-        key: GroupKeySchema,
-        report: GroupReportSchema,
-        witnessed: CounterSchema,
-        /** When the group stopped reporting, in ms since the Unix epoch. Null if it was still reporting. */
-        lostAtMs: v.nullable(v.number()),
-      }),
-    ),
-    v.maxLength(maxGroups),
+  earlier: listOf(StoredGroupDocumentSchema, maxEarlierGroupDocuments),
+  records: v.optional(listOf(SignedBodySchema, maxGroupRecords + 1), []),
+  reports: listOf(
+    v.object({
+      key: GroupKeySchema,
+      report: GroupReportSchema,
+      witnessed: CounterSchema,
+      /** When the group stopped reporting, in ms since the Unix epoch. Null if it was still reporting. */
+      lostAtMs: v.nullable(v.number()),
+    }),
+    maxGroups,
   ),
 });
 export type StoredGroups = v.InferOutput<typeof StoredGroupsSchema>;

@@ -3,6 +3,7 @@ import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { isControl } from '../changes/change-rules.js';
 import { type DocumentChange, DocumentChangeSchema } from '../changes/changes.js';
+import { listOf } from '../document/bounded.js';
 import { countChangesBySigner, type RoomDocument } from '../document/document.js';
 
 /** Maximum number of this tab's changes that are remembered for each document. */
@@ -11,19 +12,15 @@ export const maxOwnChanges = 64;
 /** The most changes that a tab can have signed and then lost from its disk. */
 const maxForgottenChanges = 2 ** 20;
 
+const StoredChangeSchema = v.object({
+  number: CounterSchema,
+  change: v.nullable(DocumentChangeSchema),
+  by: NodeIdSchema,
+  precondition: v.string(),
+  isAutomatic: v.boolean(),
+});
 export const StoredChangesSchema: v.GenericSchema<unknown, StoredChanges> = v.fallback(
-  v.pipe(
-    v.array(
-      v.object({
-        number: CounterSchema,
-        change: v.nullable(DocumentChangeSchema),
-        by: NodeIdSchema,
-        precondition: v.string(),
-        isAutomatic: v.boolean(),
-      }),
-    ),
-    v.maxLength(maxOwnChanges),
-  ),
+  listOf(StoredChangeSchema, maxOwnChanges),
   [],
 );
 export type StoredChanges = readonly Omit<OwnChange, 'atMs'>[];
