@@ -7,7 +7,7 @@ export const leftRoomCrashReason = 'left the room';
 type Observed = Pick<NodeInfo, 'presence' | 'link' | 'nodeState'>;
 
 /**
- * Returns whether a node is up and, if not, why. This is the only definition of "up": the node's tab is open,
+ * Returns whether presence shows a node as up and, if not, why. It is up if the node's tab is open,
  * the tab responds, and the node has not crashed. A sleeping phone's tab is open but `silent`. So is that of
  * a phone that has lost its network, until it responds again or counts as closed.
  */
@@ -24,11 +24,6 @@ export function isNodeUp(tab: Observed): boolean {
 /** Returns whether the tab is open and responds, even if its node has crashed. */
 export function isTabResponding(tab: Observed): boolean {
   return isNodeUp({ ...tab, nodeState: 'idle' });
-}
-
-/** Returns whether a node is known to have lost its memory. A silent node is not up, but may only be slow. */
-export function hasCrashed(tab: Observed): boolean {
-  return !isNodeUp({ ...tab, link: 'direct' });
 }
 
 /** Returns whether there is proof that a node is down: the Crash button, or a tab that was seen to close. */

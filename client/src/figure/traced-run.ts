@@ -1,10 +1,10 @@
 import { getEpochAtIndex, type NodeId, type Observation, serverInstanceName } from '@quorate/protocols/core';
 import type { TraceEvent } from '@quorate/runtime/trace';
-import { hasCrashed } from '../api/availability.js';
 import type { CrashedNode, Scene } from '../api/lessons.js';
 import type { ActiveFault } from '../api/types.js';
 import { type Cluster, getProtocolKind } from '../cluster/cluster.js';
 import { hasRestarted } from '../cluster/state/membership/member.js';
+import { getNodeKind } from '../cluster/state/membership/tabs.js';
 import { summarizeCommand } from '../cluster/state/narration/command-entry.js';
 import { eventToLocalTime, localToClusterTime } from '../cluster/state/view-state/clock.js';
 import type { ViewState } from '../cluster/state/view-state/state.js';
@@ -59,7 +59,10 @@ export class TracedRun {
     const { run, protocol, voters } = cluster.status.value;
     this.protocol = protocol;
     this.voters = voters;
-    const running = cluster.nodes.value.flatMap((tab) => (hasCrashed(tab) ? [] : tab.id));
+    const [table, tabs] = [cluster.readNodes(run), cluster.nodes.value];
+    const running = tabs.flatMap(({ id }) =>
+      getNodeKind(table, tabs, id) === 'crashed' || view.down.has(id) ? [] : id,
+    );
     const closing = task?.action === 'closeTab' ? task.nodes : [];
     const stillCrashed = crashed
       .filter((each) => !closing.includes(each.node) || hasRestarted(each, view))
@@ -74,7 +77,7 @@ export class TracedRun {
     this.view = trace.view;
     this.#facts = facts;
     this.nowMs = localToClusterTime(view.clock, cluster.nowMs());
-    this.#names = new Map(cluster.nodes.value.map(({ id }) => [id, nameOf(id)]));
+    this.#names = new Map(tabs.map(({ id }) => [id, nameOf(id)]));
     this.#shown = getProtocolKind(cluster) === 'broadcast' ? [...this.#names.keys()] : voters;
     const down = [...stillCrashed.map(({ node }) => node), ...listNodesWithStaleState(view)];
     this.#running = running.filter((node) => !down.includes(node));

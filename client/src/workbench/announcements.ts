@@ -1,5 +1,5 @@
 import type { ByzantineNodeInfo } from '../api/types.js';
-import { findChangeMs } from './run-changes.js';
+import { findChange } from './run-changes.js';
 import type { Stores } from './stores/index.js';
 
 /** A Byzantine behaviour that the whole room knows about, with the time at which this tab saw it start or end, or else 0. */
@@ -14,12 +14,12 @@ export function listAnnouncements({
   const pastMs = viewStore.past.shown.value?.localMs;
   const changes = viewStore.past.changes.filter(({ localMs }) => localMs <= (pastMs ?? localMs));
   const date = (each: ByzantineNodeInfo): Announcement => {
-    const seenMs = findChangeMs(
+    const change = findChange(
       cluster,
       changes,
       (before) => !before.byzantineNodes.map(identify).includes(identify(each)),
     );
-    return { ...each, seenMs: seenMs ?? 0 };
+    return { ...each, seenMs: change?.after.localMs ?? 0 };
   };
   if (pastMs === undefined) return revealed.map(date);
   return revealed.flatMap((now) => {

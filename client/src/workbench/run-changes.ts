@@ -6,21 +6,21 @@ import type { RunChange } from './stores/time-travel.js';
 export const simultaneousMs = 1_500;
 
 /**
- * Returns the time of the latest matching change, for which the room records no time. Returns undefined unless this page
- * has witnessed it.
+ * Returns the records before and after the latest matching change, for which the room records no time. Returns undefined
+ * unless this page has witnessed it.
  */
-export function findChangeMs(
+export function findChange(
   cluster: Cluster,
   changes: readonly RunChange[],
   matches: (before: RunChange, after: RunChange) => boolean,
-): number | undefined {
-  const change = changes.findLast((after, i) => {
+): { readonly before: RunChange; readonly after: RunChange } | undefined {
+  const index = changes.findLastIndex((after, i) => {
     const before = changes[i - 1];
     return before !== undefined && matches(before, after);
   });
-  const [first] = changes;
-  if (change === undefined || first === undefined) return undefined;
-  return cluster.hasSharedClock || isWitnessed(change, first) ? change.localMs : undefined;
+  const [first, before, after] = [changes[0], changes[index - 1], changes[index]];
+  if (first === undefined || before === undefined || after === undefined) return undefined;
+  return cluster.hasSharedClock || isWitnessed(after, first) ? { before, after } : undefined;
 }
 
 /** Returns whether a change was news. A page that has just opened or woken up also receives changes of any age. */

@@ -1,6 +1,5 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { NodeId } from '@quorate/protocols/core';
-import { hasCrashed } from '../../api/availability.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { applyEventsToViewState } from '../../cluster/state/view-state/reduce.js';
 import { emptyViewState, type ViewState } from '../../cluster/state/view-state/state.js';
@@ -20,6 +19,7 @@ export class Frame {
   /** `previous` is an earlier frame of the same cluster, whose reduced trace this one reuses. */
   constructor(cluster: Cluster, previous?: Frame) {
     const [events, nowMs] = [cluster.trace(), cluster.nowMs()];
+    const table = cluster.readNodes(cluster.status.peek().run);
     this.#previous = previous;
     this.#cluster = {
       ...withoutControl(cluster),
@@ -27,6 +27,7 @@ export class Frame {
       status: signal(cluster.status.peek()),
       faults: signal(cluster.faults.peek()),
       byzantineNodes: signal(cluster.byzantineNodes.peek()),
+      readNodes: () => table,
       trace: () => events,
       nowMs: () => nowMs,
     };
@@ -48,7 +49,6 @@ export class Frame {
       run,
       events: cluster.trace().slice(base === undefined ? 0 : base.#cluster.trace().length),
       nowMs: cluster.nowMs(),
-      down: cluster.nodes.peek().flatMap((node) => (hasCrashed(node) ? node.id : [])),
       hasSharedClock: true,
     });
   }

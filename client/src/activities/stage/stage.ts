@@ -3,11 +3,12 @@ import { findManifest } from '@quorate/protocols/manifest';
 import type { Breakpoint, BreakpointEvent, HoldableEvent } from '@quorate/runtime';
 import type { FaultInput } from '@quorate/runtime/faults';
 import type { TraceEvent } from '@quorate/runtime/trace';
-import { isKnownToBeDown, isNodeUp, isTabResponding } from '../../api/availability.js';
+import { isNodeUp, isTabResponding } from '../../api/availability.js';
 import { QuorateError } from '../../api/error.js';
 import type { ClusterStatus, Command, CrashOptions, NodeInfo, Scene, StartOptions } from '../../api/types.js';
 import { type Cluster, type ClusterControl, requireControl } from '../../cluster/cluster.js';
 import { createLinkCutFaults } from '../../cluster/state/faults/partition-faults.js';
+import { getNodeKind } from '../../cluster/state/membership/tabs.js';
 import { listClaimants, type NodeKnowledge, type NodeTable } from '../../room/observation/index.js';
 import { without } from './nodes.js';
 import { findQuietestNode } from './quietest-node.js';
@@ -120,13 +121,8 @@ export class Stage {
     return this.cluster.readNodes(this.#run ?? null);
   }
 
-  /** Returns a node's kind in the table. A node that has not reported, such as a client, is judged by its tab. */
   getKind(node: NodeId): NodeKnowledge['kind'] {
-    const known = this.nodeTable.get(node);
-    if (known !== undefined && known.kind !== 'unknown') return known.kind;
-    const tab = this.cluster.nodes.value.find(({ id }) => id === node);
-    if (tab === undefined) return known === undefined ? 'gone' : 'silent';
-    return isKnownToBeDown(tab) ? 'crashed' : isTabResponding(tab) ? 'unknown' : 'silent';
+    return getNodeKind(this.nodeTable, this.cluster.nodes.value, node);
   }
 
   /** Returns whether the node responds and has not crashed, even if it has not reported yet. */
@@ -181,7 +177,7 @@ export class Stage {
     const candidates = [
       this.#listPending?.() ?? [],
       without(voters, ...up, ...this.#crashedNodes, ...expectedDown),
-      [...this.#crashedNodes].filter((node) => this.#hasTab(node, isNodeUp)),
+      [...this.#crashedNodes].filter((node) => this.hasTab(node, isNodeUp)),
       up.filter((node) => this.observe(node) === undefined),
     ];
     return (
@@ -344,13 +340,13 @@ export class Stage {
   async crash(...nodes: readonly NodeId[]): Promise<void> {
     for (const node of nodes)
       while (!(await this.tryCrash(node, { flush: true })))
-        await this.untilEach([node], () => this.isKnownToBeDown(node) || this.#hasTab(node, isTabResponding));
+        await this.untilEach([node], () => this.isKnownToBeDown(node) || this.hasTab(node, isTabResponding));
   }
 
   /** Crashes a node if its tab responds. Resolves to whether the node is known to be down. */
   protected async tryCrash(node: NodeId, options?: CrashOptions): Promise<boolean> {
     if (this.excluded.includes(node)) return true;
-    if (!this.#hasTab(node, isTabResponding)) return this.isKnownToBeDown(node);
+    if (!this.hasTab(node, isTabResponding)) return this.isKnownToBeDown(node);
     try {
       await this.control((control) => control.crash(node, options));
     } catch (error) {
@@ -373,7 +369,7 @@ export class Stage {
   }
 
   protected untilResponding(node: NodeId): Promise<void> {
-    return this.untilEach([node], () => this.#hasTab(node, isTabResponding));
+    return this.untilEach([node], () => this.hasTab(node, isTabResponding));
   }
 
   /** Fires a timer at a paused node, even if the timer is held. */
@@ -464,7 +460,7 @@ export class Stage {
     if (this.cluster.hasSharedClock) await this.sleep(pollIntervalMs);
   }
 
-  #hasTab(node: NodeId, condition: (tab: NodeInfo) => boolean): boolean {
+  protected hasTab(node: NodeId, condition: (tab: NodeInfo) => boolean): boolean {
     return this.cluster.nodes.value.some((tab) => tab.id === node && condition(tab));
   }
 

@@ -5,7 +5,7 @@ import { playerText } from '../../activities/lesson/text.js';
 import { type Snapshot, useSnapshot } from '../../activities/lesson/use-snapshot.js';
 import { SceneView } from '../../activities/lesson/views/SceneView.js';
 import { useStepText } from '../../activities/lesson/views/StepView.js';
-import { isNodeUp, isTabResponding } from '../../api/availability.js';
+import { isTabResponding } from '../../api/availability.js';
 import { getLinkState } from '../../cluster/state/membership/member.js';
 import { FigureView } from '../../figure/FigureView.js';
 import type { Figure } from '../../figure/figure.js';
@@ -88,9 +88,7 @@ function StepScene({ lesson, scene, experiment, controls, isLate }: StepProps) {
 
 /** Returns whether a running voter's trace is still missing, as it is when a page opens during a lesson. */
 function lacksVoter({ stores, run }: Snapshot): boolean {
-  return stores.roster.tabs.some(
-    (tab) => run.voters.includes(tab.id) && isNodeUp(tab) && !run.view.nodes.has(tab.id),
-  );
+  return run.voters.some((node) => stores.roster.isUp(node) && !run.view.nodes.has(node));
 }
 
 /** Stands in for a lesson's first figure: a QR code for joining the room, and then the nodes while they start. */

@@ -10,11 +10,12 @@ import { isOpenlyByzantine } from '../../activities/lesson/lesson-runner.js';
 import { getStepText } from '../../activities/lesson/step-text.js';
 import { without } from '../../activities/stage/nodes.js';
 import { listAvailableTabs } from '../../activities/stage/start.js';
-import { isNodeUp, isTabResponding } from '../../api/availability.js';
+import { isTabResponding } from '../../api/availability.js';
 import type { LessonReplay } from '../../api/lessons.js';
 import type { GroupLessonProgress, LessonInfo, LessonProgress, PollInfo, RoomInfo } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { hasRestarted } from '../../cluster/state/membership/member.js';
+import { isNodeAvailable } from '../../cluster/state/membership/tabs.js';
 import type { ViewState } from '../../cluster/state/view-state/state.js';
 import { isPollAcceptingAnswers } from '../../room/state/index.js';
 import { getCurriculum } from '../curriculum.js';
@@ -166,7 +167,7 @@ export function findPendingNodes(
     if (task.action === 'closeTab' && crashed.some((each) => each.node === node && hasRestarted(each, view)))
       return false;
     if (task.action === 'becomeByzantine') return !isOpenlyByzantine(cluster, node, task.strategy);
-    const isUp = cluster.nodes.value.some((tab) => tab.id === node && isNodeUp(tab));
+    const isUp = isNodeAvailable(cluster.readNodes(cluster.status.value.run), cluster.nodes.value, node);
     return isUp === (task.action === 'closeTab');
   });
 }

@@ -3,9 +3,10 @@ import { maxCounter, type NodeId } from '@quorate/protocols/core';
 import { without } from '../../activities/stage/nodes.js';
 import { Stage } from '../../activities/stage/stage.js';
 import { setUpSpeed } from '../../activities/stage/start.js';
-import { hasCrashed, isTabResponding } from '../../api/availability.js';
+import { isTabResponding } from '../../api/availability.js';
 import type { CrashedNode } from '../../api/lessons.js';
 import type { Command, CrashOptions, StartOptions } from '../../api/types.js';
+import { isNodeAvailable } from '../../cluster/state/membership/tabs.js';
 import { CommandAudit } from './command-audit.js';
 
 /**
@@ -55,18 +56,17 @@ export class ClassStage extends Stage {
     const unresponsive: NodeId[] = [];
     const reopened: NodeId[] = [];
     for (const id of this.status.voters) {
-      // A voter that the teacher has removed has no tab.
-      const tab = this.cluster.nodes.value.find((each) => each.id === id);
       if (!this.#expected.has(id) && this.observe(id) !== undefined) this.#expected.set(id, 'up');
       const expected = this.#expected.get(id);
       const mustBeDown = expected === 'down' || (expected === 'closing' && this.#hasNewIncarnation(id));
       if (mustBeDown && this.isUp(id)) reopened.push(id);
       const hasReloaded = !this.#everCrashed.has(id) && this.hasRestarted(id);
-      // The list of tabs is updated less often than the table of nodes, so it can still show a crash after a restart.
-      const isDown = tab !== undefined && hasCrashed(tab) && !this.isUp(id);
-      if (expected === 'up' && (tab === undefined || isDown || hasReloaded))
-        this.#crashedUnexpectedly.add(id);
-      if ((expected ?? 'up') === 'up' && (tab === undefined || !isTabResponding(tab))) unresponsive.push(id);
+      const isSilent = this.getKind(id) === 'silent';
+      const isDown = !isSilent && !isNodeAvailable(this.nodeTable, this.cluster.nodes.value, id);
+      if (expected === 'up' && (isDown || hasReloaded)) this.#crashedUnexpectedly.add(id);
+      // A node that is starting still counts as crashed, so only its tab shows whether it can start.
+      const canStart = expected !== undefined || this.hasTab(id, isTabResponding);
+      if (!canStart || (expected === 'up' && isSilent)) unresponsive.push(id);
     }
     const disturbed = [...new Set([...this.#crashedUnexpectedly, ...unresponsive])];
     if (disturbed.join() !== this.disturbedNodes.peek().join()) this.disturbedNodes.value = disturbed;

@@ -374,13 +374,11 @@ export class TeachingSession {
       void [info.value, status.value];
       untracked(supervise);
     });
-    // Only the trace shows a quick reload in a paused run, because the node returns in the same state.
-    const stopTracing = this.#cluster.onTrace((events) => {
-      if (events.some(({ type }) => type === 'started')) supervise();
-    });
+    // Only the table shows a quick reload in a paused run, because the node returns in the same state.
+    const stopReading = this.#cluster.onNodesChange?.(supervise);
     return () => {
       stopEffect();
-      stopTracing();
+      stopReading?.();
     };
   }
 

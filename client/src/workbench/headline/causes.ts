@@ -4,7 +4,7 @@ import type { ActiveFault } from '../../api/types.js';
 import { classifyPartition, type PartitionShape } from '../../cluster/state/narration/cuts.js';
 import type { CutLinks } from '../../cluster/state/timeline/timeline-events.js';
 import type { ExplainedSentence, NarratedRun, Progress } from '../../protocols/protocol-view.js';
-import { findChangeMs, simultaneousMs } from '../run-changes.js';
+import { findChange, simultaneousMs } from '../run-changes.js';
 import type { Stores } from '../stores/index.js';
 import { causeText } from './text.js';
 
@@ -161,7 +161,8 @@ function findFaultChangeMs(
   matches: (before: readonly ActiveFault[], after: readonly ActiveFault[]) => boolean,
 ): number | undefined {
   if (past.shown.value !== null) return undefined;
-  return findChangeMs(cluster, past.changes, (before, after) => matches(before.faults, after.faults));
+  return findChange(cluster, past.changes, (before, after) => matches(before.faults, after.faults))?.after
+    .localMs;
 }
 
 function listEnds(fault: Fault): readonly NodeId[] {

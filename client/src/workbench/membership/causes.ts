@@ -1,14 +1,16 @@
-import { getAvailability, isTabResponding } from '../../api/availability.js';
+import { isTabResponding } from '../../api/availability.js';
 import { findVoterSetWithoutMajority, isLinkCut } from '../../api/majorities.js';
-import { type Cluster, isRunActive, supportsReconfiguration } from '../../cluster/cluster.js';
+import { isRunActive, supportsReconfiguration } from '../../cluster/cluster.js';
 import { minVoters } from '../../cluster/state/membership/voters.js';
 import type { ExplainedSentence, NarratedRun } from '../../protocols/protocol-view.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { findLeader } from '../../room/observation/index.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { type Cause, listNames } from '../headline/causes.js';
+import { findChange } from '../run-changes.js';
 import type { Stores } from '../stores/index.js';
 import { getCurrentGroup, getRoomInfo, showsTable } from '../stores/room.js';
+import type { RunChange } from '../stores/time-travel.js';
 import { membershipText } from './text.js';
 
 /** The people by whom two sets of voters differ. */
@@ -17,20 +19,8 @@ type Turnover = { readonly joined: readonly string[]; readonly left: readonly st
 /** A step of a membership change. `who` is the sentence about the people concerned. */
 type Step = ExplainedSentence & { readonly who: string; readonly isStalled?: boolean };
 
-/** What a page has seen of a run's voters. Times are on the page's clock. */
-type History = {
-  readonly run: string | null;
-  voters: readonly string[];
-  /** The latest completed change. */
-  change: (Turnover & { readonly spares: number; readonly seenMs: number }) | null;
-  /** The latest step of the change in progress. */
-  progress: (Step & { readonly seenMs: number }) | null;
-};
-
 /** How long a new run takes to elect a leader and to receive the requests that are repeated in it, in ms. */
 const repeatMs = 6_000;
-
-const histories = new WeakMap<Cluster, History>();
 
 /** Says that the protocol that the user has chosen is waiting for its nodes. */
 export function describeStartingProtocol({ commands }: Stores): ExplainedSentence | null {
@@ -44,33 +34,37 @@ export function describeStartingProtocol({ commands }: Stores): ExplainedSentenc
 export function listMembershipCauses(stores: Stores, run: NarratedRun): readonly Cause[] {
   const { cluster, room, viewStore } = stores;
   if (!showsTable(room) || viewStore.past.shown.value !== null || !isRunActive(cluster)) return [];
-  const history = followVoters(stores, run);
   const step = describeProgress(stores, run);
-  if (step?.isStalled || step?.who !== history.progress?.who || step?.text !== history.progress?.text)
-    history.progress = step && { ...step, seenMs: cluster.nowMs() };
-  if (history.progress === null)
-    return describeOutcome(stores, run, history).filter(({ text }) => text !== '');
-  return [{ text: history.progress.who, seenMs: history.progress.seenMs, explain: () => step ?? {} }];
+  if (step === null) return describeOutcome(stores, run).filter(({ text }) => text !== '');
+  const seenMs = step.isStalled ? cluster.nowMs() : findStepMs(stores, run);
+  return [{ text: step.who, seenMs, explain: () => step }];
 }
 
-function followVoters({ cluster }: Stores, run: NarratedRun): History {
-  const { run: id, voters } = cluster.status.value;
-  const known = histories.get(cluster);
-  const history = known?.run === id ? known : { run: id, voters, change: null, progress: null };
-  histories.set(cluster, history);
-  const added = voters.filter((node) => !history.voters.includes(node));
-  const removed = history.voters.filter((node) => !voters.includes(node));
+/** Returns when a change in progress took its latest step: a change of the membership, an election or a pause. */
+function findStepMs({ cluster, viewStore: { past } }: Stores, run: NarratedRun): number {
+  const changed = past.changes.findLast(
+    ({ membership }, i) => JSON.stringify(membership) !== JSON.stringify(past.changes[i - 1]?.membership),
+  );
+  const elected = run.state.narration.events.findLast(({ kind }) => kind === 'elected');
+  return Math.max(changed?.localMs ?? 0, elected?.seenMs ?? 0, cluster.status.value.paused ? run.nowMs : 0);
+}
+
+/** Returns the latest change of the people who vote that this page has witnessed, and how many spares it replaced. */
+function findCompletedChange({ cluster, viewStore: { past } }: Stores, run: NarratedRun) {
   const isSpare = (node: string): boolean => run.tabOf(node)?.holder !== undefined;
-  // Without a change in progress, the page has only just learned of an earlier one.
-  if (added.length + removed.length > 0 && history.progress !== null)
-    history.change = {
-      joined: added.filter((node) => !isSpare(node)),
-      left: removed.filter((node) => !isSpare(node)),
-      spares: removed.filter(isSpare).length,
-      seenMs: run.nowMs,
-    };
-  history.voters = voters;
-  return history;
+  const listOnlyIn = (one: RunChange, other: RunChange): readonly string[] =>
+    one.membership?.voters.filter((node) => other.membership?.voters.includes(node) === false) ?? [];
+  const change = findChange(cluster, past.changes, (before, after) =>
+    [...listOnlyIn(before, after), ...listOnlyIn(after, before)].some((node) => !isSpare(node)),
+  );
+  if (change === undefined) return null;
+  const [added, removed] = [listOnlyIn(change.after, change.before), listOnlyIn(change.before, change.after)];
+  return {
+    joined: added.filter((node) => !isSpare(node)),
+    left: removed.filter((node) => !isSpare(node)),
+    spares: removed.filter(isSpare).length,
+    seenMs: change.after.localMs,
+  };
 }
 
 function describeProgress(stores: Stores, run: NarratedRun): Step | null {
@@ -99,7 +93,10 @@ function describeProgress(stores: Stores, run: NarratedRun): Step | null {
     const names = absent.map(({ id }) => run.name(id));
     if (absent.length > 0) return { ...say(text.noQuorum, text.awaitsReturn(names)), isStalled: true };
     const canRestart = roster.tabs.some(
-      (tab) => stalled.includes(tab.id) && getAvailability(tab) === 'crashed',
+      (tab) =>
+        stalled.includes(tab.id) &&
+        run.state.narration.nodeTable.get(tab.id)?.kind === 'crashed' &&
+        isTabResponding(tab),
     );
     return canRestart ? { ...say(text.noQuorum, text.awaitsRestart), isStalled: true } : say('');
   }
@@ -114,8 +111,9 @@ function describeProgress(stores: Stores, run: NarratedRun): Step | null {
   return joining.length > 0 ? say(text.sendingLog(name), text.sendingLogWhy) : say(text.appending);
 }
 
-function describeOutcome(stores: Stores, run: NarratedRun, { change }: History): readonly Cause[] {
+function describeOutcome(stores: Stores, run: NarratedRun): readonly Cause[] {
   const text = membershipText.value.table;
+  const change = findCompletedChange(stores, run);
   if (change !== null) {
     const { joined, spares, seenMs } = change;
     const who =

@@ -1,9 +1,9 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
-import { isNodeUp } from '../../api/availability.js';
 import type { NodeInfo } from '../../api/types.js';
 import { type Cluster, getProtocolKind } from '../../cluster/cluster.js';
-import { getEligibleVoterTabs } from '../../cluster/state/membership/tabs.js';
+import { getEligibleVoterTabs, isNodeAvailable } from '../../cluster/state/membership/tabs.js';
 import type { RoomSignals } from '../../room/index.js';
+import { emptyNodeTable, type NodeTable } from '../../room/observation/index.js';
 import { abbreviateNames } from '../../ui/abbreviate.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { getTabs } from './room.js';
@@ -17,10 +17,17 @@ export class Roster {
   /** The ids of the displayed run's nodes in ring order, voters first. */
   readonly nodes: ReadonlySignal<readonly string[]>;
   readonly #cluster: Cluster;
+  readonly #table: ReadonlySignal<NodeTable>;
   readonly #names: ReadonlySignal<ReadonlyMap<string, string>>;
 
   constructor(cluster: Cluster, viewStore: ViewStore, room: RoomSignals | null = null) {
     this.#cluster = cluster;
+    // A run that has stopped stays on screen, but its table is no longer updated.
+    this.#table = computed(() =>
+      viewStore.now.value.run === cluster.status.value.run
+        ? viewStore.now.value.narration.nodeTable
+        : emptyNodeTable,
+    );
     this.#names = computed(() => {
       const short = abbreviateNames(this.tabs.map(tabName));
       // The narration still names a member who has left, and is no longer one of the cluster's tabs.
@@ -58,8 +65,9 @@ export class Roster {
     return this.tabs.find((tab) => tab.id === id);
   }
 
+  /** Returns whether a node is available now, even while the screen shows an earlier time. */
   isUp(id: string): boolean {
-    return this.tabs.some((tab) => tab.id === id && isNodeUp(tab));
+    return isNodeAvailable(this.#table.value, this.tabs, id);
   }
 
   /** Returns the shortest form of a node's name that is unique in the cluster, or a placeholder until it is known. */

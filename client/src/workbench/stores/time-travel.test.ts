@@ -40,6 +40,7 @@ test('a tab that joins late can see that a link was cut before it joined', () =>
     5_000,
   );
   past.recordChange({
+    membership: null,
     localMs: 6_000,
     run: 'r',
     faults: [],

@@ -1,6 +1,6 @@
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { getTraceEventPriority, type TraceEvent } from '@quorate/runtime/trace';
-import type { ActiveFault, ByzantineNodeInfo, NodeInfo } from '../../api/types.js';
+import type { ActiveFault, ByzantineNodeInfo, ClusterStatus, NodeInfo } from '../../api/types.js';
 import type { RecordedRun } from '../../cluster/recordings/recorded-run.js';
 import {
   clusterToLocalTime,
@@ -30,12 +30,19 @@ export type FinishedRun = {
   readonly recording: TraceRecording;
 };
 
-/** A time at which this page saw a run's faults or Byzantine nodes change, with what it knew about the nodes then. */
+/** A run's servers, and the people who are waiting to join it or are leaving it. */
+export type Membership = Pick<ClusterStatus, 'voters' | 'incoming' | 'learners' | 'newcomers'> & {
+  readonly leavers: readonly string[];
+};
+
+/** A time at which this page saw a run's faults, Byzantine nodes or membership change, with what it knew about the nodes then. */
 export type RunChange = {
   readonly localMs: number;
   readonly run: string | null;
   readonly faults: readonly ActiveFault[];
   readonly byzantineNodes: readonly ByzantineNodeInfo[];
+  /** Null until a node has reported, because the room's document does not say who votes now. */
+  readonly membership: Membership | null;
   readonly tabs: readonly NodeInfo[];
   readonly nodeTable: NodeTable;
 };
@@ -111,13 +118,13 @@ export class TimeTravel {
     return (this.finished.peek() ?? this.#recording)?.recording.items ?? [];
   }
 
-  /** Records the faults and Byzantine nodes that apply from `localMs` onwards. */
+  /** Records the faults, Byzantine nodes and membership that apply from `localMs` onwards. */
   recordChange(change: RunChange): void {
     this.#faults = [...this.#faults, { localMs: change.localMs, on: change.faults }].slice(-maxFaultChanges);
     const earlier = this.changes.filter(({ run }) => run === change.run);
     // A fault's count of affected messages changes constantly.
     const [before, now] = [earlier.at(-1), change].map((each) =>
-      JSON.stringify([each?.faults.map(({ id }) => id), each?.byzantineNodes]),
+      JSON.stringify([each?.faults.map(({ id }) => id), each?.byzantineNodes, each?.membership]),
     );
     if (before !== now) this.changes = [...earlier, change].slice(-maxFaultChanges);
   }

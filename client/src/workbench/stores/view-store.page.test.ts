@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createLargeEvent } from '../../../testing/api-fixtures.js';
-import type { NodeInfo } from '../../api/types.js';
+import type { ClusterStatus, NodeInfo } from '../../api/types.js';
 import { wallNowMs } from '../../browser/wall-clock.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import type { ViewState } from '../../cluster/state/view-state/state.js';
@@ -12,6 +12,7 @@ import {
   type NodeTable,
   reduceNodes,
 } from '../../room/observation/nodes/node-table.js';
+import { idleStatus } from '../../room/observation/nodes/run-status.js';
 import { ErrorGuard } from '../../ui/platform/error-guard.js';
 import { reducers } from '../reducers.js';
 import { type TraceReducers, ViewStore } from './view-store.js';
@@ -68,7 +69,7 @@ function makeStore(loaded = signal<TraceReducers | null>(reducers)) {
   const setContact = (node: string, contact: Contact): void => {
     table.value = reduceNodes(table.value, { type: 'contact', node, contact }, wallNowMs());
   };
-  const status = signal({ run: 'r', protocol: 'raft' } as Cluster['status']['value']);
+  const status = signal<ClusterStatus>({ ...idleStatus, run: 'r', protocol: 'raft' });
   const cluster = {
     nodes,
     status,

@@ -1,4 +1,4 @@
-import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
+import { computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { RunId } from '@quorate/protocols/core';
 import {
   indicatesBusyNode,
@@ -17,7 +17,7 @@ import { emptyViewState, maxRecordedItems, type ViewState } from '../../cluster/
 import type { NodeKnowledge, NodeTable } from '../../room/observation/index.js';
 import { FrameRateLimiter } from '../../ui/frame-rate-limiter.js';
 import { ErrorGuard } from '../../ui/platform/error-guard.js';
-import { TimeTravel } from './time-travel.js';
+import { type Membership, TimeTravel } from './time-travel.js';
 
 /** Minimum interval between updates of the DOM panels, in ms. */
 const panelUpdateIntervalMs = 100;
@@ -126,10 +126,13 @@ export class ViewStore {
     });
     this.faults = computed(() => this.past.shown.value?.faults ?? cluster.faults.value);
     const shown = computed(() => cluster.status.value.run);
+    const membershipKey = computed(() => JSON.stringify(readMembership(cluster)));
     effect(() => {
+      void membershipKey.value;
       const [faults, byzantineNodes, run] = [cluster.faults.value, cluster.byzantineNodes.value, shown.value];
       const [tabs, nodeTable] = [cluster.nodes.peek(), cluster.readNodes(run)];
-      this.past.recordChange({ localMs: cluster.nowMs(), run, faults, byzantineNodes, tabs, nodeTable });
+      const [localMs, membership] = [cluster.nowMs(), untracked(() => readMembership(cluster))];
+      this.past.recordChange({ localMs, run, faults, byzantineNodes, membership, tabs, nodeTable });
     });
     this.safety = computed(() => {
       // Subscribe to everything that changes when a new report can change the verdict.
@@ -382,4 +385,13 @@ export class ViewStore {
     else this.#groupRuns.set(group, [run, protocol]);
     this.#protocols = new Map([...last, ...this.#groupRuns.values()]);
   }
+}
+
+function readMembership(cluster: Cluster): Membership | null {
+  const { voters, incoming, learners, newcomers, nodes } = cluster.status.value;
+  if (Object.keys(nodes).length === 0) return null;
+  const leavers = cluster.nodes.value.flatMap(({ id, isLeaving, presence }) =>
+    isLeaving || presence === 'left' ? id : [],
+  );
+  return { voters, incoming, learners, newcomers, leavers };
 }
