@@ -36,7 +36,7 @@ test('a projector on another machine follows the host’s panel, and ignores an 
     ['messages', /Append|stored/],
     ['no-such-panel', /index.*kimbap/],
   ] as const) {
-    await page.evaluate((panel) => window.dev.sim.host.room.projector.setProjectorPanel(panel), {
+    await page.evaluate((panel) => window.dev.sim.host.room.presence.setProjectorPanel(panel), {
       name,
       data: null,
     });

@@ -50,7 +50,7 @@ export class LiveCluster implements Cluster {
   }
 
   readNodeClocks(): ReadonlyMap<string, number> | undefined {
-    return this.#room.readNodeClocks();
+    return this.#room.followed?.trace.readNodeClocks();
   }
 
   readStatus(): ClusterStatus {

@@ -61,14 +61,13 @@ export class MessageRouter {
     controlPlane.onLinkChange((peer, isUp, hasLeft) => this.#linkChanged(peer, isUp, hasLeft));
     controlPlane.onRefused((by, refusal) => this.#receiveRefusal(by, refusal));
     controlPlane.onBadMessage(logBadMessage);
-    const { self, quotas, commands, quotaReports } = components;
+    const { self, quotas, quotaReports } = components;
     quotas.exceeded.add((overrun) => quotaReports.add(self, overrun));
     // Gossip and tunnels have their own limits for each neighbour.
     controlPlane.onBadMessage((member, { plane, code }) => {
       if (plane === 'control' && code === 'too-often')
         quotaReports.add(self, { member, quota: 'messages', isCertain: false });
     });
-    commands.onOverrunReport((reporter, overrun) => quotaReports.add(reporter, overrun));
     components.groupSync.onMet((peer) => this.#greetGroupPeer(peer));
     components.presence.onRecord((tab) => this.#recordChanged(tab));
     tunnels.onMessage((from, message) => this.#receive(from, message));
@@ -93,7 +92,7 @@ export class MessageRouter {
       groupSync.linkLost(peer);
       this.#otherVersions.delete(peer);
       this.#components.clocks.forget(peer);
-      commands.linkLost(peer);
+      commands.pending.linkLost(peer);
       this.#components.proposals.linkLost(peer);
       this.#components.document.forget(peer);
       trace.linkLost(peer);

@@ -6,7 +6,7 @@ import { ByzantineController, DataPlane, QuotaReports, RemoteCommands } from './
 import { findLeader, NodeMonitor, TraceExchange } from './observation/index.js';
 import type { RoomOptions } from './room-options.js';
 import { RoomSaver } from './room-saver.js';
-import { findSpare, getRoomRole, RoomDocuments, type Witnesses } from './state/index.js';
+import { RoomDocuments, type Witnesses } from './state/index.js';
 import {
   AntiEntropy,
   ControlPlane,
@@ -38,7 +38,7 @@ export function createRoomComponents(options: RoomOptions) {
   const document = createDocuments(options, changed, (): Witnesses => proposals);
   const roster = new Roster(options.tabs);
   const reachability = new Reachability({ self, mesh, maxFullMeshSize, document, roster });
-  const quotas = createQuotas(scheduler, document);
+  const quotas = new RoomQuotas(scheduler, document);
   const ports = { self, scheduler, mesh, identity };
   const base = { ...ports, changed, admission, document, roster, reachability, quotas };
   const presence = new TabPresenceTracker({ ...base, isHidden, browser: options.browser });
@@ -82,8 +82,9 @@ export function createRoomComponents(options: RoomOptions) {
   controlPlane.onDataFrame((from, frame, isBulk) => dataPlane.receive(from, frame, isBulk));
   tunnels.onDataFrame((from, frame, isBulk) => dataPlane.receive(from, frame, isBulk));
   dataPlane.onChangeRequest((change, done) => commands.change(change, done));
-  commands.onByzantineCommand((by, command, done) => byzantine.execute(by, command, done));
-  commands.onPollAnswer((from, answer, done) => answers.receiveAnswer(from, answer, done));
+  commands.executeByzantine = (by, command, done) => byzantine.execute(by, command, done);
+  commands.executeAnswer = (from, answer, done) => answers.receiveAnswer(from, answer, done);
+  commands.recordOverrun = (reporter, overrun) => quotaReports.add(reporter, overrun);
 
   return {
     ...services,
@@ -131,12 +132,4 @@ function createDocuments(
     dateMs: () => scheduler.dateMs(),
   };
   return new RoomDocuments(replicaOptions, options.groups);
-}
-
-function createQuotas(scheduler: RoomOptions['page']['scheduler'], documents: RoomDocuments): RoomQuotas {
-  return new RoomQuotas(
-    scheduler,
-    (member) => getRoomRole(documents.version, member) !== 'student',
-    (node) => findSpare(documents.version?.document, node)?.holder ?? node,
-  );
 }

@@ -6,9 +6,6 @@ import type {
   ClusterStatus,
   EquivocationEvidence,
   GroupInfo,
-  ProjectorOverlay,
-  ProjectorPanel,
-  ProjectorReplay,
   RoomInfo,
   TraceScope,
 } from '../api/types.js';
@@ -43,6 +40,7 @@ export class RoomSignals {
   readonly isSpectator = signal(false);
   readonly api: Quorate;
   readonly #traced = new Listeners<[events: readonly TraceEvent[]]>();
+  readonly onTrace = this.#traced.add;
   readonly #nodesChanged = new Listeners<[]>();
   /** Subscribes to changes of the room's table of nodes. */
   readonly onNodesChange = this.#nodesChanged.add;
@@ -60,49 +58,15 @@ export class RoomSignals {
     return this.#room;
   }
 
-  onTrace(listener: (events: readonly TraceEvent[]) => void): () => void {
-    return this.#traced.add(listener);
-  }
-
-  /** Returns the time on the room's clock, which is virtual in a simulation, or null before joining. */
-  wallMs(): number | null {
-    return this.#room?.page.wallMs() ?? null;
-  }
-
   /** Returns the system time in ms since the Unix epoch, or null before joining. */
   dateMs(): number | null {
     return this.#room?.page.scheduler.dateMs() ?? null;
-  }
-
-  /** Returns the estimated current time on the clock of each node whose trace this tab stores. */
-  readNodeClocks(): ReadonlyMap<string, number> | undefined {
-    return this.#room?.trace.readNodeClocks();
-  }
-
-  /** Subscribes to the round-trip time between two tabs. Returns an unsubscribe function, or undefined before joining. */
-  watchRoundTrip(a: string, b: string, listener: (ms: number | null) => void): (() => void) | undefined {
-    return this.#room?.roundTrips.watch(a, b, listener);
   }
 
   /** Declares which nodes' traces the screen needs, so that other traces are not transferred. */
   setTraceScope(shown: TraceScope): void {
     this.#shown = shown;
     this.#room?.trace.setScope(shown);
-  }
-
-  /** Makes every projector view replay part of a run, or return to live if null. Host and co-hosts only. */
-  setProjectorReplay(replayed: ProjectorReplay | null): void {
-    this.#room?.projector.setProjectorReplay(replayed);
-  }
-
-  /** Makes every projector view enlarge an item, or none if null. Host and co-hosts only. */
-  setProjectorOverlay(enlarged: ProjectorOverlay | null): void {
-    this.#room?.projector.setProjectorOverlay(enlarged);
-  }
-
-  /** Makes every projector view show a panel, or the default one if null. Host and co-hosts only. */
-  setProjectorPanel(panel: ProjectorPanel | null): void {
-    this.#room?.projector.setProjectorPanel(panel);
   }
 
   /** Sets the picture that this tab reports to the teacher at a lab's result. */

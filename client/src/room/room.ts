@@ -1,5 +1,4 @@
 import type { NodeId } from '@quorate/protocols/core';
-import type { Submission } from '@quorate/protocols/custom';
 import type { Member } from '@quorate/runtime/wire';
 import { leftRoomCrashReason } from '../api/availability.js';
 import type { NodeAvailability, RoomInfo } from '../api/types.js';
@@ -9,7 +8,6 @@ import type { GroupReports, GroupSync, PollAnswers } from './groups/index.js';
 import {
   type Admission,
   type AdmittedMembers,
-  computeSignalingConditions,
   type Reachability,
   SignalingPolicy,
   type TabPresenceTracker,
@@ -40,7 +38,7 @@ import {
   type RoomDocumentVersion,
   type RunEntry,
 } from './state/index.js';
-import type { NodeAction, RoomLinks } from './transport/index.js';
+import type { RoomLinks } from './transport/index.js';
 
 /** The interval, in real ms, for anti-entropy with a neighbour and for releasing unused links. */
 const repairIntervalMs = 5_000;
@@ -68,10 +66,9 @@ export class Room {
   readonly groupSync: GroupSync;
   readonly groupReports: GroupReports;
   readonly launchSpare: RoomOptions['launchSpare'];
-  readonly lazyCommands: Pick<
-    RoomComponents['commands'],
-    'sendSpareCommand' | 'executeSpareCommand' | 'checkClaim'
-  >;
+  /** The remote commands. Use `change` to change the document. */
+  readonly commands: Omit<RoomComponents['commands'], 'change'>;
+  readonly presence: TabPresenceTracker;
   readonly #components: RoomComponents;
   readonly #stopped = new Listeners<[]>();
   /** Subscribes to the end of this tab's part in the room, for whatever reason. */
@@ -112,7 +109,8 @@ export class Room {
     this.groupSync = components.groupSync;
     this.groupReports = components.groupReports;
     this.launchSpare = options.launchSpare;
-    this.lazyCommands = components.commands;
+    this.commands = components.commands;
+    this.presence = components.presence;
     this.onChange = components.changed.add;
     this.onFlash = components.flashed.add;
     this.#router = new MessageRouter(components);
@@ -123,7 +121,7 @@ export class Room {
     this.admission.onChange(() => this.#followOwnTicket());
     this.admission.onChange(() => components.changed.emit());
     components.presence.own.onPublish((tab) => this.#publishRecord(tab));
-    this.#signaling = new SignalingPolicy(setSignalingEnabled, () => page.scheduler.now());
+    this.#signaling = new SignalingPolicy({ ...components, setSignalingEnabled });
     this.#begin();
   }
 
@@ -132,10 +130,7 @@ export class Room {
     const { mesh, page } = this.#options;
     presence.forgetRevoked(this.admission.policy.removed);
     // The tab may have closed before it could announce that it had answered.
-    const answered = this.answers.lastAnswered;
-    // The projector's panel is kept, so that a reload does not count as a new selection.
-    const noProjector = { projectorReplay: null, projectorOverlay: null };
-    presence.own.write({ left: false, isLeaving: false, nodeState: 'idle', answered, ...noProjector });
+    presence.own.write({ answered: this.answers.lastAnswered });
     this.#followDocument();
     this.#followOwnTicket();
     mesh.on({ onChange: (peer) => this.reachability.followLink(peer) });
@@ -240,13 +235,13 @@ export class Room {
         .filter(({ id }) => getCurrentKey(this.document, id) === id && !findSpare(this.document, id)),
       unreachable: this.reachability.unreachable,
       byzantineNodes: run === null ? [] : this.byzantine.listByzantineNodes(run),
-      offers: this.#components.commands.offers,
+      offers: this.commands.offers,
       violatedRuns: run?.isAgreementViolated ? [run.id] : [],
     };
   }
 
   getAvailability(node: NodeId): NodeAvailability {
-    return this.#components.presence.getAvailability(node);
+    return this.presence.getAvailability(node);
   }
 
   /** Returns whether a tab has pressed Leave, and has not come back. */
@@ -260,7 +255,7 @@ export class Room {
   }
 
   setLeaving(isLeaving: boolean): void {
-    this.#components.presence.own.write({ isLeaving });
+    this.presence.own.write({ isLeaving });
   }
 
   isUp(node: NodeId): boolean {
@@ -294,7 +289,7 @@ export class Room {
       this.reachability.serverLost();
       this.links.update();
     }
-    this.#components.presence.own.refresh();
+    this.presence.own.refresh();
     this.#components.changed.emit();
   }
 
@@ -329,11 +324,6 @@ export class Room {
     else replica.change({ kind: 'reaffirm' }, this.self, done);
   }
 
-  /** Sends a remote command, such as crash or restart, to a node if this tab is permitted to. */
-  sendCommand(node: NodeId, action: NodeAction, done: DoneCallback): void {
-    this.#components.commands.sendToNode(node, action, done);
-  }
-
   /** Asks a linked tab for the signed records of these tabs. */
   requestRecords(peer: NodeId, tabs: NodeId[]): void {
     this.#components.controlPlane.send(peer, { type: 'requestRecords', tabs });
@@ -345,21 +335,9 @@ export class Room {
       this.#components.controlPlane.send(peer, { type: 'sync', document, tabs: [], wantsReply: false });
   }
 
-  offerCode(submission: Submission, done: DoneCallback): void {
-    this.#components.commands.offer(submission, done);
-  }
-
   flash(serial: number): void {
     this.#components.controlPlane.broadcast({ type: 'flash', node: this.self, serial });
     this.#components.flashed.emit(this.self, serial);
-  }
-
-  /** Lets the host or a co-host control what is shown on the classroom's projector screens. */
-  get projector(): Pick<
-    TabPresenceTracker,
-    'setProjectorReplay' | 'setProjectorOverlay' | 'setProjectorPanel'
-  > {
-    return this.#components.presence;
   }
 
   /** Leaves the room permanently. Other tabs show this tab as having left rather than crashed. */
@@ -406,7 +384,7 @@ export class Room {
     }
     this.links.update();
     this.#followDocument();
-    this.#updateSignaling();
+    this.#signaling.update();
     this.#components.changed.emit();
   }
 
@@ -458,23 +436,11 @@ export class Room {
     this.#options.onOver(reason, this.admission.policy.changedAtMs);
   }
 
-  #updateSignaling(): void {
-    const { mesh } = this.#options;
-    const { isStopped, isWithHost } = computeSignalingConditions(
-      this.document,
-      mesh.links(),
-      this.reachability,
-    );
-    // A group has one link to the teacher, and needs the server to replace it.
-    const areGroupsWorking = this.#components.document.workingGroups !== null;
-    this.#signaling.updateConnection(isStopped && !areGroupsWorking, isWithHost);
-  }
-
   /** Runs periodically to detect and repair lost messages. */
   #repair(): void {
     const { presence, antiEntropy, dataPlane } = this.#components;
     this.links.update();
-    this.#updateSignaling();
+    this.#signaling.update();
     presence.own.refresh();
     antiEntropy.sendDigest();
     this.groupSync.repair();

@@ -42,7 +42,7 @@ class VirtualTimeCluster extends LiveCluster {
   }
 
   override nowMs(): number {
-    return this.#room.wallMs() ?? 0;
+    return this.#room.followed?.page.wallMs() ?? 0;
   }
 }
 

@@ -24,7 +24,7 @@ export function sendSelectedPanel(stores: Stores): () => void {
   return effect(() => {
     hasSelected ||= navigation.panel.value !== initial || navigation.groupPage.value !== null;
     const selected = hasSelected || isHost(room) ? describeSelectedPanel(stores) : null;
-    untracked(() => room?.setProjectorPanel(selected));
+    untracked(() => room?.followed?.presence.setProjectorPanel(selected));
   });
 }
 

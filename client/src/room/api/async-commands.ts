@@ -24,7 +24,7 @@ export function changeRoomDocument(room: Room, change: DocumentChange): Promise<
 
 export function sendNodeCommand(room: Room, node: NodeId, action: NodeAction): Promise<void> {
   return promisify((done) =>
-    room.sendCommand(node, action, (error) =>
+    room.commands.sendToNode(node, action, (error) =>
       done(error && new QuorateError(error.code, error.message, node)),
     ),
   );

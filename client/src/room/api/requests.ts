@@ -55,7 +55,7 @@ export class RoomRequests extends NodeClient {
     const room = this.#preconditions.requireRoom();
     const parsed = v.safeParse(submissionSchema, given);
     if (!parsed.success) throw new QuorateError('bad-options', parsed.issues[0].message);
-    await promisify((done) => room.offerCode(parsed.output, done));
+    await promisify((done) => room.commands.offer(parsed.output, done));
   }
 }
 

@@ -206,9 +206,9 @@ describe('a claim', () => {
       admitted: [],
       checkpoint: null,
     } as const;
-    expect(room.lazyCommands.checkClaim(claim, sim.host.id)).toMatchObject({ code: 'not-allowed' });
+    expect(room.commands.checkClaim(claim, sim.host.id)).toMatchObject({ code: 'not-allowed' });
     room.setMembers(room.reachability.members.filter(({ nodeId }) => nodeId !== seat));
-    expect(room.lazyCommands.checkClaim(claim, sim.host.id)).toBeNull();
+    expect(room.commands.checkClaim(claim, sim.host.id)).toBeNull();
   });
 
   test('cannot take the seat of a student who has come back', async () => {

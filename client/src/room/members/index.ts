@@ -20,7 +20,7 @@ export {
   type TabRecord,
   TabRecordSchema,
 } from './tabs/roster.js';
-export { computeSignalingConditions, SignalingPolicy } from './tabs/signaling-policy.js';
+export { SignalingPolicy } from './tabs/signaling-policy.js';
 export {
   type BroadcastPosition,
   encodeBroadcastStatement,
@@ -32,3 +32,4 @@ export {
   SignedBroadcastSchema,
   toGossip,
 } from './tabs/signed-broadcast.js';
+export type { TabServices } from './tabs/tab-services.js';

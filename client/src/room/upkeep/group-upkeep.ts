@@ -22,7 +22,7 @@ const checkEveryMs = 250;
  */
 export function maintainGroups(room: Room): void {
   const claims = new ClaimChecker(room);
-  room.lazyCommands.checkClaim = (change, by) => claims.check(change, by);
+  room.commands.checkClaim = (change, by) => claims.check(change, by);
   let isChanging = false;
   const check = (): void => {
     claims.recordTablemates();

@@ -263,7 +263,7 @@ export class RunUpkeep {
     const request = { leadership, voters, isDone: false };
     this.#request = request;
     const action = { kind: 'reconfigure' as const, voters: [...voters] };
-    this.#room.sendCommand(leader, { kind: 'control', run, action }, (error) => {
+    this.#room.commands.sendToNode(leader, { kind: 'control', run, action }, (error) => {
       if (this.#request !== request) return;
       this.#request = error === null ? { ...request, isDone: true } : null;
       // The summaries that show the new configuration may arrive after this reply.

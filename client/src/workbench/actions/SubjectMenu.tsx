@@ -111,7 +111,7 @@ function LinkPath({ ends: [a, b] }: { readonly ends: LinkEnds }) {
   const { room, roster } = useStores();
   const { paths, roundTrip } = actionText.value.link;
   const [ms, setMs] = useState<number | null>(null);
-  useEffect(() => room?.watchRoundTrip(a, b, setMs), [room, a, b]);
+  useEffect(() => room?.followed?.roundTrips.watch(a, b, setMs), [room, a, b]);
   const state = getLinkState(roster.tab(a), roster.tab(b));
   const isMeasured = ms !== null && state !== 'none' && state !== 'silent';
   return (

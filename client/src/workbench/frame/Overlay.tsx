@@ -21,7 +21,7 @@ export function Overlay(props: { readonly actions: readonly Action[] }) {
   const which = own ?? (navigation.isProjector ? (getRoomInfo(room)?.projectorOverlay ?? null) : null);
   const sent =
     canManageRoom(room) && !navigation.isProjector && (own === 'code' || own === 'evidence') ? own : null;
-  useEffect(() => room?.setProjectorOverlay(sent), [room, sent]);
+  useEffect(() => room?.followed?.presence.setProjectorOverlay(sent), [room, sent]);
   // Until the dialog has the focus, what the user types would trigger shortcuts.
   useLayoutEffect(() => {
     const dialog = ref.current;

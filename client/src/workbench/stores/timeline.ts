@@ -117,11 +117,11 @@ class TimelineStore {
     const room = this.#room;
     if (room === null || !isTeacher(room)) return;
     const run = getRunId(this.#cluster);
-    if (replay === null || run === undefined) return room.setProjectorReplay(null);
+    if (replay === null || run === undefined) return room.followed?.presence.setProjectorReplay(null);
     const { events } = this.#viewStore.timelineView.peek().narration;
     const positionOf = (clusterMs: number): number =>
       convertTimeToTimelinePosition(events, clusterMs, this.#viewStore.liveMs());
-    room.setProjectorReplay({
+    room.followed?.presence.setProjectorReplay({
       run,
       from: positionOf(replay.fromMs),
       to: positionOf(replay.toMs),

@@ -15,7 +15,7 @@ const poll: Poll = {
   outcome: null,
 };
 
-const noCommands = { change: () => expect.unreachable(), answer: () => expect.unreachable() };
+const noCommands = { change: () => expect.unreachable(), send: () => expect.unreachable() };
 
 test('counts an answer at once, but acknowledges it and its duplicate only when it is on disk', () => {
   const writes: DoneCallback[] = [];

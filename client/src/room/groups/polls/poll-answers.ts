@@ -44,7 +44,7 @@ export type PollAnswersDependencies = {
   };
   readonly saver: Saver<{ readonly answers: StoredPollAnswers }>;
   readonly facts: Pick<GroupFacts, 'answer'>;
-  readonly commands: Pick<RemoteCommands, 'change' | 'answer'>;
+  readonly commands: Pick<RemoteCommands, 'change' | 'send'>;
 };
 
 /** Manages the answers to the current poll: this tab's own and, if this tab opened the poll, everyone's. */
@@ -153,7 +153,7 @@ export class PollAnswers {
     if (!isOpen) return this.#finish(closedError());
     if (poll.by === self) return this.#acknowledged({ serial, choice });
     this.#isSending = true;
-    commands.answer(poll.by, { serial, choice }, (error) => {
+    commands.send(poll.by, { type: 'answer', answer: { serial, choice } }, (error) => {
       this.#isSending = false;
       if (error === null) this.#acknowledged({ serial, choice });
       else if (!temporaryErrors.includes(error.code)) this.#refused({ serial, choice }, error);

@@ -1,10 +1,8 @@
 import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
-import type { Mesh, MeshIdentityProvider, Scheduler } from '../../../net/index.js';
 import { Listeners } from '../../../net/index.js';
-import type { RoomDocuments } from '../../state/index.js';
-import type { Reachability } from './reachability.js';
 import { minLinksPerTab, unusedLinkLingerMs } from './reachability.js';
-import type { ProjectorField, Roster, TabRecord } from './roster.js';
+import type { ProjectorField, TabRecord } from './roster.js';
+import type { TabServices } from './tab-services.js';
 
 /** Changes to this tab's status record within this many real ms are broadcast together. */
 const recordBatchMs = 150;
@@ -19,38 +17,16 @@ const recordBatchMsPerTab = 25;
  */
 const newLinkDelayMs = 2 * unusedLinkLingerMs;
 
-export type RecordChange = Partial<
-  Pick<
-    TabRecord,
-    'left' | 'isLeaving' | 'nodeState' | 'answered' | 'answerCount' | 'tunnelKey' | ProjectorField
-  >
+/** The fields of the record that other components set. The rest are derived whenever it is written. */
+type Status = Pick<
+  TabRecord,
+  'left' | 'isLeaving' | 'nodeState' | 'answered' | 'answerCount' | 'tunnelKey' | ProjectorField
 >;
 
-export type OwnRecordDependencies = {
-  readonly self: NodeId;
-  readonly identity: Pick<MeshIdentityProvider, 'publicKey' | 'admission'>;
+export type OwnRecordDependencies = TabServices & {
   readonly browser: string;
-  readonly scheduler: Scheduler;
   /** Returns true if the page is not visible. */
   readonly isHidden: () => boolean;
-  readonly mesh: Pick<Mesh, 'links'>;
-  readonly changed: Listeners<[]>;
-  readonly document: Pick<RoomDocuments, 'version' | 'ownRun' | 'groupOf' | 'isRemoved'>;
-  readonly roster: Roster;
-  readonly reachability: Pick<
-    Reachability,
-    | 'peers'
-    | 'reachable'
-    | 'server'
-    | 'tabCount'
-    | 'isLargeRoom'
-    | 'isPresent'
-    | 'isConfirmed'
-    | 'isInScope'
-    | 'isSilent'
-    | 'hasClosed'
-    | 'listClosedPages'
-  >;
 };
 
 /** Maintains this tab's own record in the roster, and decides when to broadcast it. */
@@ -59,58 +35,51 @@ export class OwnRecord {
   /** Subscribes to the versions of the record that must be broadcast to the room. */
   readonly onPublish = this.#published.add;
   readonly #context: OwnRecordDependencies;
-  /** The changes that `writeLazily` has left for the next write. */
-  #deferred: RecordChange | null = null;
+  readonly #status: Status;
+  /** True if `writeLazily` has left something for the next write. */
+  #isDeferred = false;
   /** The deadline for adding newly opened links to this tab's record. */
   #newLinksDueMs = 0;
-  /** Kept outside the record, because a stored record has the key of an earlier page. */
-  #tunnelKey: string | undefined;
   #page: number | undefined;
   #isUnpublished = false;
   #cancelTimer: (() => void) | null = null;
 
   constructor(context: OwnRecordDependencies) {
     this.#context = context;
+    // The projector's panel is kept, so that a reload does not count as a new selection.
+    const { answerCount, projectorPanel = null } = context.roster.get(context.self) ?? {};
+    const projector = { projectorReplay: null, projectorOverlay: null, projectorPanel };
+    this.#status = {
+      left: false,
+      nodeState: 'idle',
+      answered: 0,
+      ...(answerCount && { answerCount }),
+      ...projector,
+    };
   }
 
   /** Updates the record and schedules a broadcast of it. */
-  write(given: RecordChange, stampAbove = 0): void {
-    const { self, identity, browser, scheduler } = this.#context;
-    const change = { ...this.#deferred, ...given };
-    this.#deferred = null;
+  write(change: Partial<Status>, stampAbove = 0): void {
+    const { self, identity, browser, scheduler, roster, reachability, isHidden } = this.#context;
+    const { isLeaving, ...status } = Object.assign(this.#status, change);
+    this.#isDeferred = false;
     this.#newLinksDueMs = scheduler.now() + newLinkDelayMs;
-    const before = this.#context.roster.get(self);
-    const indirectLinks = this.#indirectLinks();
-    const answerCount = change.answerCount ?? before?.answerCount;
-    this.#tunnelKey ??= change.tunnelKey;
-    const {
-      projectorReplay = null,
-      projectorOverlay = null,
-      projectorPanel = null,
-    } = { ...before, ...change };
-    const stamp = Math.max(scheduler.dateMs(), nextCounterValue(before?.stamp ?? 0, stampAbove));
+    const stamp = Math.max(scheduler.dateMs(), nextCounterValue(roster.get(self)?.stamp ?? 0, stampAbove));
     this.#page ??= stamp;
-    const closedPages = this.#context.reachability.listClosedPages();
-    this.#context.roster.set({
+    const [closedPages, indirectLinks] = [reachability.listClosedPages(), this.#indirectLinks()];
+    roster.set({
       id: self,
       publicKey: identity.publicKey.slice(),
       ticket: identity.admission.ticket,
       stamp,
       page: this.#page,
-      ...(closedPages.length === 0 ? {} : { closedPages }),
-      hidden: this.#context.isHidden(),
-      left: change.left ?? before?.left ?? false,
-      ...((change.isLeaving ?? before?.isLeaving) && { isLeaving: true }),
-      nodeState: change.nodeState ?? before?.nodeState ?? 'idle',
+      ...(closedPages.length > 0 && { closedPages }),
+      hidden: isHidden(),
       browser,
-      answered: change.answered ?? before?.answered ?? 0,
-      ...(answerCount === undefined ? {} : { answerCount }),
-      ...(this.#tunnelKey === undefined ? {} : { tunnelKey: this.#tunnelKey }),
-      projectorReplay,
-      projectorOverlay,
-      projectorPanel,
+      ...status,
+      ...(isLeaving && { isLeaving }),
       links: [...this.#links].sort(),
-      ...(indirectLinks.length === 0 ? {} : { indirectLinks }),
+      ...(indirectLinks.length > 0 && { indirectLinks }),
     });
     this.#isUnpublished = true;
     this.#context.changed.emit();
@@ -122,9 +91,10 @@ export class OwnRecord {
    * a large room defers `change` until the next write, and writes the links only if they still differ after
    * the batching delay.
    */
-  writeLazily(change: Pick<RecordChange, 'nodeState' | 'answered'> = {}): void {
+  writeLazily(change: Partial<Pick<Status, 'nodeState' | 'answered'>> = {}): void {
     if (!this.#context.reachability.isLargeRoom) return this.write(change);
-    this.#deferred = { ...this.#deferred, ...change };
+    Object.assign(this.#status, change);
+    this.#isDeferred = true;
     this.#context.changed.emit();
     this.#schedule();
   }
@@ -137,7 +107,7 @@ export class OwnRecord {
     const { self, reachability, scheduler } = this.#context;
     if (this.#context.roster.get(self)?.links.length === this.#links.size)
       this.#newLinksDueMs = scheduler.now() + newLinkDelayMs;
-    if (this.#isOutdated() || (this.#deferred !== null && !reachability.isLargeRoom)) this.writeLazily();
+    if (this.#isOutdated() || (this.#isDeferred && !reachability.isLargeRoom)) this.writeLazily();
   }
 
   /** Broadcasts the record immediately. */
@@ -154,7 +124,7 @@ export class OwnRecord {
     this.#cancelTimer ??= scheduler.after(
       Math.max(recordBatchMs, recordBatchMsPerTab * reachability.tabCount),
       () => {
-        if (this.#deferred !== null && this.#isOutdated()) this.write({});
+        if (this.#isDeferred && this.#isOutdated()) this.write({});
         this.#cancelTimer = null;
         if (this.#isUnpublished) this.publish();
       },
@@ -178,17 +148,13 @@ export class OwnRecord {
     const { self, scheduler } = this.#context;
     const peers = this.#links;
     const own = this.#context.roster.get(self);
-    if (own === undefined || this.#havePathsChanged()) return true;
+    if (own === undefined) return true;
+    if (JSON.stringify(own.indirectLinks ?? []) !== JSON.stringify(this.#indirectLinks())) return true;
     // Routes and presence must not rely on a link that has closed.
     if (own.links.some((peer) => !peers.has(peer))) return true;
     const isDue =
       this.#areLinksUrgent || own.links.length < minLinksPerTab || scheduler.now() >= this.#newLinksDueMs;
     return isDue && peers.size > own.links.length;
-  }
-
-  #havePathsChanged(): boolean {
-    const written = this.#context.roster.get(this.#context.self)?.indirectLinks ?? [];
-    return JSON.stringify(written) !== JSON.stringify(this.#indirectLinks());
   }
 
   #indirectLinks(): NonNullable<TabRecord['indirectLinks']> {

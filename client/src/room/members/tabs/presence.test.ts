@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { createFakeAdmission } from '../../../../testing/net/virtual-identity.js';
 import { VirtualClock } from '../../../../testing/net/virtual-network.js';
 import { createSigner, createTabRecord, signBroadcast } from '../../../../testing/room/fixtures.js';
+import { stub } from '../../../../testing/room/stub.js';
 import { Listeners } from '../../../net/index.js';
 import { TabPresenceTracker } from './presence.js';
 import { Roster, type TabRecord } from './roster.js';
@@ -12,35 +13,37 @@ const { node: self, publicKey } = createSigner();
 function presence(tabCount = 2, peers = new Set<NodeId>()) {
   const published: TabRecord[] = [];
   const clock = new VirtualClock();
-  const made = new TabPresenceTracker({
-    self,
-    identity: { publicKey, admission: createFakeAdmission(self) },
-    browser: 'Chromium',
-    scheduler: clock,
-    isHidden: () => false,
-    mesh: { links: () => new Map() },
-    changed: new Listeners(),
-    document: {
-      version: null,
-      ownRun: null,
-      groupOf: () => null,
-      isRemoved: () => false,
-    },
-    roster: new Roster(),
-    reachability: {
-      peers,
-      reachable: peers,
-      server: 'online',
-      tabCount,
-      isLargeRoom: tabCount > 12,
-      isPresent: () => true,
-      hasClosed: () => false,
-      listClosedPages: () => [],
-      isConfirmed: () => true,
-      isInScope: () => true,
-      isSilent: () => false,
-    },
-  });
+  const made = new TabPresenceTracker(
+    stub({
+      self,
+      identity: { publicKey, admission: createFakeAdmission(self) },
+      browser: 'Chromium',
+      scheduler: clock,
+      isHidden: () => false,
+      mesh: { links: () => new Map() },
+      changed: new Listeners(),
+      document: {
+        version: null,
+        ownRun: null,
+        groupOf: () => null,
+        isRemoved: () => false,
+      },
+      roster: new Roster(),
+      reachability: {
+        peers,
+        reachable: peers,
+        server: 'online',
+        tabCount,
+        isLargeRoom: tabCount > 12,
+        isPresent: () => true,
+        hasClosed: () => false,
+        listClosedPages: () => [],
+        isConfirmed: () => true,
+        isInScope: () => true,
+        isSilent: () => false,
+      },
+    }),
+  );
   made.own.onPublish((own) => published.push(own));
   const receive = (tab: TabRecord): void =>
     made.receiveVerified(tab, signBroadcast('room', tab.publicKey, { type: 'tab', tab }, { origin: tab.id }));

@@ -1,56 +1,67 @@
 import { expect, test } from 'vitest';
-import {
-  computeSignalingConditions,
-  SignalingPolicy,
-  signalingReconnectDelayMs,
-} from './signaling-policy.js';
+import { createSigner, openTestRoom } from '../../../../testing/room/fixtures.js';
+import { stub } from '../../../../testing/room/stub.js';
+import type { LinkInfo, LinkState } from '../../../net/index.js';
+import { SignalingPolicy, signalingReconnectDelayMs } from './signaling-policy.js';
 
-function createPolicy() {
+function createPolicy(link: LinkState = 'direct') {
   const clock = { nowMs: 0 };
   const results: boolean[] = [];
-  const made = new SignalingPolicy(
-    (wanted) => results.push(wanted),
-    () => clock.nowMs,
+  const first = openTestRoom(createSigner());
+  const document = { version: first, workingGroups: null };
+  let isHostPresent = false;
+  const policy = new SignalingPolicy(
+    stub({
+      document,
+      scheduler: { now: () => clock.nowMs },
+      mesh: { links: () => new Map([[first.document.host, stub<LinkInfo>({ state: link })]]) },
+      reachability: { isPresent: () => isHostPresent },
+      setSignalingEnabled: (wanted) => results.push(wanted),
+    }),
   );
-  return { made, clock, results };
+  const update = (isTurnedOff: boolean, isWithHost: boolean): void => {
+    document.version = { ...first, document: { ...first.document, signalingEnabled: !isTurnedOff } };
+    isHostPresent = isWithHost;
+    policy.update();
+  };
+  return { update, clock, results };
 }
 
 test('a tab disconnects from the signaling server when the host turns signaling off, and reconnects when it is turned on', () => {
-  const { made, results } = createPolicy();
-  made.updateConnection(false, true);
+  const { update, results } = createPolicy();
+  update(false, true);
   expect(results).toEqual([]);
-  made.updateConnection(true, true);
-  made.updateConnection(true, true);
-  made.updateConnection(false, true);
+  update(true, true);
+  update(true, true);
+  update(false, true);
   expect(results).toEqual([false, true]);
 });
 
 test('a newly opened tab stays connected to the signaling server until it has reached the host', () => {
-  const { made, clock, results } = createPolicy();
-  made.updateConnection(true, false);
+  const { update, clock, results } = createPolicy();
+  update(true, false);
   clock.nowMs += 10 * signalingReconnectDelayMs;
-  made.updateConnection(true, false);
+  update(true, false);
   expect(results).toEqual([]);
-  made.updateConnection(true, true);
+  update(true, true);
   expect(results).toEqual([false]);
 });
 
 test('while signaling is off, a tab that loses the host reconnects to the server until the host is back', () => {
-  const { made, clock, results } = createPolicy();
-  made.updateConnection(true, true);
+  const { update, clock, results } = createPolicy();
+  update(true, true);
   clock.nowMs += signalingReconnectDelayMs - 1;
-  made.updateConnection(true, false);
+  update(true, false);
   expect(results).toEqual([false]);
   clock.nowMs += 1;
-  made.updateConnection(true, false);
+  update(true, false);
   expect(results).toEqual([false, true]);
-  made.updateConnection(true, true);
+  update(true, true);
   expect(results).toEqual([false, true, false]);
 });
 
 test('while signaling is off, a tab stays connected to the server if the server relays one of its links', () => {
-  const document = { host: 'host', signalingEnabled: false, ended: false };
-  const isStopped = (state: 'direct' | 'relayed'): boolean =>
-    computeSignalingConditions(document, new Map([['host', { state }]]), { isPresent: () => true }).isStopped;
-  expect([isStopped('direct'), isStopped('relayed')]).toEqual([true, false]);
+  const { update, results } = createPolicy('relayed');
+  update(true, true);
+  expect(results).toEqual([]);
 });

@@ -26,6 +26,7 @@ import {
   type RunEntry,
 } from '../../state/index.js';
 import type { ByzantineCommand } from '../../transport/index.js';
+import { createAbsentError } from '../remote-commands/remote-commands.js';
 import { type ByzantineRecord, ByzantineRecordStore, type ByzantineSaver } from './byzantine-records.js';
 import {
   addByzantineStrategy,
@@ -97,10 +98,7 @@ export class ByzantineController {
   add(run: RunEntry, node: NodeId, strategy: ByzantineStrategy, plan: number, done: DoneCallback): void {
     const problem = this.#checkRequest(run, node, strategy) ?? checkByzantineStrategy(run, node, strategy);
     if (problem !== null) return done(problem);
-    if (!this.#context.reachability.isPresent(node))
-      return done(
-        new QuorateError('unreachable', `${node} is not present. If its tab is closed, open it again.`),
-      );
+    if (!this.#context.reachability.isPresent(node)) return done(createAbsentError(node));
     const add = (ended: DoneCallback): void => {
       const [before, amends] = [this.#getKnownSpec(run, node), this.#hasSet(run, node)];
       this.#set(run, node, addByzantineStrategy(before, strategy, plan), amends, (error) => {

@@ -12,7 +12,7 @@ test('resends a poll answer after temporary failures, but not after a permanent 
   const { quorate } = sim.tab(1);
   await sim.waitFor(sim.host.quorate.polls.open({ topic: 'own', about: ['Lunch?'], choices: ['a', 'b'] }));
   sim.advanceUntil(() => quorate.room().poll !== null);
-  const send = vi.spyOn(RemoteCommands.prototype, 'answer').mockImplementation(refuseWith('room-full'));
+  const send = vi.spyOn(RemoteCommands.prototype, 'send').mockImplementation(refuseWith('room-full'));
   onTestFinished(() => send.mockRestore());
   for (const code of ['unreachable', 'busy', 'watching'] as const)
     send.mockImplementationOnce(refuseWith(code));

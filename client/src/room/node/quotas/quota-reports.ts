@@ -1,6 +1,6 @@
 import type { NodeId, QuotaOverrun } from '@quorate/protocols/core';
 import type { QuotaReport } from '../../../api/types.js';
-import { findSpare, listSigners } from '../../state/index.js';
+import { listSigners } from '../../state/index.js';
 import type { RoomServices } from '../../transport/index.js';
 import type { RemoteCommands } from '../remote-commands/remote-commands.js';
 
@@ -18,28 +18,22 @@ type Entry = QuotaOverrun & {
   readonly sentTo: Set<NodeId>;
 };
 
-export type QuotaReportsDependencies = RoomServices & {
-  readonly commands: Pick<RemoteCommands, 'reportOverrun'>;
-};
+type Dependencies = RoomServices & { readonly commands: RemoteCommands };
 
 /** Sends the overruns that this tab observes to the host and co-hosts, whose tabs collect them. */
 export class QuotaReports {
-  readonly #context: QuotaReportsDependencies;
+  readonly #context: Dependencies;
   readonly #entries = new Map<string, Entry>();
 
-  constructor(context: QuotaReportsDependencies) {
+  constructor(context: Dependencies) {
     this.#context = context;
   }
 
   /** Records an overrun that `from` has observed. The link or tunnel has authenticated the reporter. */
   add(from: NodeId, overrun: QuotaOverrun): void {
-    const { self, scheduler, changed, document } = this.#context;
-    const getMember = (node: NodeId): NodeId => findSpare(document.version?.document, node)?.holder ?? node;
-    const [reporter, member, { quota }] = [
-      from === self ? self : getMember(from),
-      getMember(overrun.member),
-      overrun,
-    ];
+    const { self, scheduler, changed, quotas } = this.#context;
+    const reporter = from === self ? self : quotas.getMember(from);
+    const [member, { quota }] = [quotas.getMember(overrun.member), overrun];
     // Only a first-hand observation and a member's report about itself are beyond doubt.
     const isCertain = overrun.isCertain && (reporter === self || reporter === member);
     const key = `${reporter} ${member} ${quota} ${isCertain}`;
@@ -66,7 +60,7 @@ export class QuotaReports {
         for (const teacher of this.#teachers) {
           if (teacher === self || sentTo.has(teacher) || !reachability.isPresent(teacher)) continue;
           sentTo.add(teacher);
-          commands.reportOverrun(teacher, { member, quota, isCertain }, (error) => {
+          commands.send(teacher, { type: 'overrun', overrun: { member, quota, isCertain } }, (error) => {
             if (error !== null) sentTo.delete(teacher);
           });
         }

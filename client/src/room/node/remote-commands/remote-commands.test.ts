@@ -10,6 +10,7 @@ import {
   testRoomCode,
   verifyFakeSignature,
 } from '../../../../testing/room/fixtures.js';
+import { stub } from '../../../../testing/room/stub.js';
 import { Listeners, type SignatureVerifier } from '../../../net/index.js';
 import type { NodeHandle } from '../../../node/index.js';
 import { Roster } from '../../members/tabs/roster.js';
@@ -84,40 +85,42 @@ function openTab(
     for (const [node, other] of tabs) if (node !== self) other.document.room.offer(self, next.signed, false);
   });
   const roster = new Roster([host, ada, eve, mia].map(({ node }) => createTabRecord(node)));
-  const commands = new RemoteCommands({
-    mesh: { links: () => new Map() },
-    self,
-    scheduler: new VirtualClock(),
-    clocks: new PeerClocks(new VirtualClock()),
-    quotas: new RoomQuotas(new VirtualClock()),
-    document,
-    changed: new Listeners(),
-    groupSync: { sendDocument: () => undefined },
-    roster,
-    tunnels: {
-      send: (to, message) => {
-        sent.push(message);
-        if (
-          message.type === 'command' ||
-          message.type === 'commandReply' ||
-          message.type === 'commandExpired'
-        )
-          tabs.get(to)?.commands.receive(self, message);
-        return 'sent';
+  const commands = new RemoteCommands(
+    stub({
+      mesh: { links: () => new Map() },
+      self,
+      scheduler: new VirtualClock(),
+      clocks: new PeerClocks(new VirtualClock()),
+      quotas: new RoomQuotas(new VirtualClock(), { version: null }),
+      document,
+      changed: new Listeners(),
+      groupSync: { sendDocument: () => undefined },
+      roster,
+      tunnels: {
+        send: (to, message) => {
+          sent.push(message);
+          if (
+            message.type === 'command' ||
+            message.type === 'commandReply' ||
+            message.type === 'commandExpired'
+          )
+            tabs.get(to)?.commands.receive(self, message);
+          return 'sent';
+        },
       },
-    },
-    reachability: {
-      isPresent: (node) => tabs.has(node),
-      findActingTab: (nodes) => nodes.find((node) => tabs.has(node)),
-    },
-    links: { withLink: (_, use, answered) => use(answered), ensureServerLinks: () => undefined },
-    dataPlane: { nodeHandle: nodeHandle as NodeHandle, restartNode: () => done.push('restart') },
-  });
-  commands.onPollAnswer((_from, _answer, done) => done(null));
-  commands.onByzantineCommand((by, command, answer) => {
+      reachability: {
+        isPresent: (node) => tabs.has(node),
+        findActingTab: (nodes) => nodes.find((node) => tabs.has(node)),
+      },
+      links: { withLink: (_, use, answered) => use(answered), ensureServerLinks: () => undefined },
+      dataPlane: { nodeHandle: nodeHandle as NodeHandle, restartNode: () => done.push('restart') },
+    }),
+  );
+  commands.executeAnswer = (_from, _answer, done) => done(null);
+  commands.executeByzantine = (by, command, answer) => {
     done.push(`${command.kind} by ${by}`);
     answer(null);
-  });
+  };
   const tab = { commands, document, done, sent };
   tabs.set(self, tab);
   return tab;

@@ -2,9 +2,9 @@ import { clipText, evictOldest, type NodeId, type QuotaOverrun } from '@quorate/
 import type { Submission } from '@quorate/protocols/custom';
 import { QuorateError, stepErrorMessages, toResultBytesOrError } from '../../../api/error.js';
 import type { CodeOffer } from '../../../api/types.js';
-import { Listeners, type Mesh, type Scheduler, type SendOutcome } from '../../../net/index.js';
+import type { SendOutcome } from '../../../net/index.js';
 import type { RequestOutcome } from '../../../node/index.js';
-import { maxTabs, type Reachability, type Roster } from '../../members/index.js';
+import { maxTabs } from '../../members/index.js';
 import {
   type ChangeOptions,
   checkByzantinePermission,
@@ -23,7 +23,6 @@ import {
   isRunSecret,
   listSigners,
   type PollAnswer,
-  type RoomDocuments,
 } from '../../state/index.js';
 import {
   type ByzantineCommand,
@@ -35,7 +34,7 @@ import {
   type PeerClocks,
   type RemoteCommand,
   type RoomLinks,
-  type RoomQuotas,
+  type RoomServices,
   type SpareCommand,
   type Tunnels,
 } from '../../transport/index.js';
@@ -53,54 +52,41 @@ const replyRetryMs = 250;
 /** The remote command with which a student can do each of a lesson's tasks. */
 const taskCommands = { closeTab: 'crash', reopenTab: 'restart', becomeByzantine: null } as const;
 
-export type RemoteCommandsDependencies = {
-  readonly mesh: Pick<Mesh, 'links'>;
-  readonly quotas: RoomQuotas;
-  readonly self: NodeId;
-  readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
+type Dependencies = RoomServices & {
   readonly clocks: PeerClocks;
-  readonly document: RoomDocuments;
-  readonly changed: Listeners<[]>;
-  readonly reachability: Pick<Reachability, 'isPresent' | 'findActingTab'>;
-  readonly roster: Pick<Roster, 'get'>;
-  readonly tunnels: Pick<Tunnels, 'send'>;
-  readonly links: Pick<RoomLinks, 'withLink' | 'ensureServerLinks'>;
+  readonly tunnels: Tunnels;
+  readonly links: RoomLinks;
   readonly groupSync: { sendDocument(peer: NodeId): void };
-  readonly dataPlane: Pick<DataPlane, 'nodeHandle' | 'restartNode'>;
+  readonly dataPlane: DataPlane;
 };
 
+type Handler<Command> = (from: NodeId, command: Command, done: DoneCallback) => void;
 type Received = Extract<ControlMessage, { type: 'command' | 'commandReply' | 'commandExpired' }>;
+
+const createLoadingError = (): QuorateError => new QuorateError('busy', 'This tab is still loading.');
+const refuseWhileLoading: Handler<unknown> = (_from, _command, done) => done(createLoadingError());
 
 /**
  * Sends remote commands to other tabs and executes theirs. The link authenticates the sender. Permissions are
  * checked before a command is sent, and again by the tab that executes it.
  */
 export class RemoteCommands {
-  readonly #byzantineReceived = new Listeners<[by: NodeId, command: ByzantineCommand, done: DoneCallback]>();
-  readonly #answerReceived = new Listeners<[from: NodeId, answer: PollAnswer, done: DoneCallback]>();
-  /** Subscribes to permitted commands about this node's Byzantine behaviour. The subscriber must call `done`. */
-  readonly onByzantineCommand = this.#byzantineReceived.add;
-  /** Subscribes to other tabs' poll answers. The subscriber must call `done`. */
-  readonly onPollAnswer = this.#answerReceived.add;
-  readonly #overrunReported = new Listeners<[reporter: NodeId, overrun: QuotaOverrun]>();
-  readonly onOverrunReport = this.#overrunReported.add;
-  /** The code that executes these commands is not in the first download, and replaces this function. */
-  executeSpareCommand = (_from: NodeId, _command: SpareCommand, done: DoneCallback): void =>
-    done(new QuorateError('busy', 'This tab is still loading.'));
-  /** Refuses claims to seats until a `ClaimChecker` has been loaded and replaces this function. */
+  // Components that are created or downloaded later replace these five functions.
+  executeByzantine: Handler<ByzantineCommand> = refuseWhileLoading;
+  executeAnswer: Handler<PollAnswer> = refuseWhileLoading;
+  executeSpareCommand: Handler<SpareCommand> = refuseWhileLoading;
+  recordOverrun = (_reporter: NodeId, _overrun: QuotaOverrun): void => undefined;
   checkClaim = ({ kind }: DocumentChange, _by: NodeId): QuorateError | null =>
-    kind === 'claimSeat' || kind === 'answerClaim'
-      ? new QuorateError('busy', 'This tab is still loading.')
-      : null;
-  readonly #context: RemoteCommandsDependencies;
-  readonly #pending: PendingCommands;
+    kind === 'claimSeat' || kind === 'answerClaim' ? createLoadingError() : null;
+  readonly pending: PendingCommands;
+  readonly #context: Dependencies;
   /** Number of commands in progress, by sender. Senders with none have no entry. */
   readonly #inProgress = new Map<NodeId, number>();
   readonly #offers = new Map<NodeId, CodeOffer>();
 
-  constructor(context: RemoteCommandsDependencies) {
+  constructor(context: Dependencies) {
     this.#context = context;
-    this.#pending = new PendingCommands(context.scheduler, (to, id, command, deadline) => {
+    this.pending = new PendingCommands(context.scheduler, (to, id, command, deadline) => {
       // Send the document first. In a large room, broadcasts take other routes than commands and may arrive
       // later.
       const document = context.document.version?.signed ?? null;
@@ -135,7 +121,7 @@ export class RemoteCommands {
         new QuorateError('unreachable', 'Neither the host nor a co-host is present to sign this change.'),
       );
     const seen = isControl(change) && { precondition: document.getPrecondition(change) };
-    this.#send(signer, { type: 'change', change, ...seen }, (error) => {
+    this.send(signer, { type: 'change', change, ...seen }, (error) => {
       // The new version arrived before the reply and may still be being verified.
       if (error === null) document.whenSettled(() => done(null));
       else done(error);
@@ -144,33 +130,22 @@ export class RemoteCommands {
 
   /** Performs an action on a node, either this tab's or another's, if this tab is permitted to. */
   sendToNode(node: NodeId, action: NodeAction, done: DoneCallback): void {
-    const { self, reachability, roster } = this.#context;
+    const { self, roster } = this.#context;
     const refusal = this.#refusal(self, node, action);
     if (refusal !== null) return done(refusal);
-    if (node === self) return this.#applyToNode(self, action, done);
     if (roster.get(node) === undefined)
       return done(new QuorateError('unknown-node', `There is no tab ${node} in this room.`));
-    if (!reachability.isPresent(node))
-      return done(
-        new QuorateError('unreachable', `${node} is not present. If its tab is closed, open it again.`),
-      );
-    this.#send(node, { type: 'node', action }, done);
+    this.send(node, { type: 'node', action }, done);
   }
 
-  sendSpareCommand(to: NodeId, command: SpareCommand, done: DoneCallback): void {
-    if (to === this.#context.self) this.executeSpareCommand(to, command, done);
-    else this.#send(to, command, done);
-  }
-
-  /** Sends a poll answer to the tab that opened the poll. */
-  answer(to: NodeId, answer: PollAnswer, done: DoneCallback): void {
-    if (this.#context.reachability.isPresent(to)) return this.#send(to, { type: 'answer', answer }, done);
-    done(new QuorateError('unreachable', 'The tab that opened the poll is not connected.'));
-  }
-
-  /** Reports a member that has exceeded a quota to the host or a co-host. */
-  reportOverrun(to: NodeId, overrun: QuotaOverrun, done: DoneCallback): void {
-    this.#send(to, { type: 'overrun', overrun }, done);
+  /** Has a command executed by this tab or by another that is present. */
+  send(to: NodeId, command: RemoteCommand, done: DoneCallback): void {
+    const { self, mesh, links, reachability } = this.#context;
+    if (to === self) return this.#execute(self, command, done);
+    if (!reachability.isPresent(to)) return done(createAbsentError(to));
+    const transmit = (answered: DoneCallback): void =>
+      this.pending.send(to, command, answered, mesh.links().get(to)?.roundTripMs ?? 0);
+    links.withLink(to, transmit, done, canUseTunnel(command));
   }
 
   /** The latest program that each student's tab has submitted to this tab. Kept in memory only. */
@@ -180,12 +155,11 @@ export class RemoteCommands {
 
   /** Submits a student's program to the host. */
   offer(submission: Submission, done: DoneCallback): void {
-    const { self, document, reachability } = this.#context;
+    const { document, reachability } = this.#context;
     const host = document.version?.document.host;
-    if (host === self) return this.#receiveOffer(self, submission, done);
     if (host !== undefined && reachability.isPresent(host))
-      return this.#send(host, { type: 'offer', submission }, done);
-    done(new QuorateError('unreachable', 'The host is not connected.'));
+      this.send(host, { type: 'offer', submission }, done);
+    else done(new QuorateError('unreachable', 'The host is not connected.'));
   }
 
   #receiveOffer(node: NodeId, submission: Submission, done: DoneCallback): void {
@@ -204,11 +178,11 @@ export class RemoteCommands {
 
   /** Handles a command from a linked tab, or its reply to one of this tab's commands. */
   receive(from: NodeId, message: Received): void {
-    if (message.type === 'commandReply') return this.#pending.onReply(from, message.id, message.error);
+    if (message.type === 'commandReply') return this.pending.onReply(from, message.id, message.error);
     const { tunnels, scheduler, quotas, clocks } = this.#context;
     if (message.type === 'commandExpired') {
       clocks.record(from, message.nowMs);
-      return this.#pending.onExpired(from, message.id);
+      return this.pending.onExpired(from, message.id);
     }
     if (message.deadline !== undefined && clocks.isExpired(message.deadline))
       return void tunnels.send(from, { type: 'commandExpired', id: message.id, nowMs: scheduler.now() });
@@ -220,10 +194,8 @@ export class RemoteCommands {
       });
     if (!quotas.admit(message.command.type === 'change' ? 'roomChanges' : 'commands', from))
       return void reply(createQuotaError());
-    if ((this.#inProgress.get(from) ?? 0) >= maxInProgress) {
-      reply(new QuorateError('busy', 'This tab has too many commands in progress. Try again.'));
-      return;
-    }
+    if ((this.#inProgress.get(from) ?? 0) >= maxInProgress)
+      return void reply(new QuorateError('busy', 'This tab has too many commands in progress. Try again.'));
     this.#adjustInProgress(from, 1);
     // Some commands have no timeout at their sender, so the reply is retried until the link accepts it or goes down.
     const onExecuted: DoneCallback = (error) => {
@@ -235,25 +207,10 @@ export class RemoteCommands {
     this.#context.document.whenSettled(() => this.#execute(from, message.command, onExecuted));
   }
 
-  /** Fails the pending commands to a tab whose link has gone down. */
-  linkLost(peer: NodeId): void {
-    this.#pending.linkLost(peer);
-  }
-
   #adjustInProgress(sender: NodeId, delta: number): void {
     const count = (this.#inProgress.get(sender) ?? 0) + delta;
     if (count === 0) this.#inProgress.delete(sender);
     else this.#inProgress.set(sender, count);
-  }
-
-  #send(to: NodeId, command: RemoteCommand, done: DoneCallback): void {
-    this.#context.links.withLink(
-      to,
-      (answered) =>
-        this.#pending.send(to, command, answered, this.#context.mesh.links().get(to)?.roundTripMs ?? 0),
-      done,
-      canUseTunnel(command),
-    );
   }
 
   #execute(from: NodeId, command: RemoteCommand, done: DoneCallback): void {
@@ -262,10 +219,10 @@ export class RemoteCommands {
     if (obstacle !== null) return done(obstacle);
     if (command.type === 'change')
       return document.change(command.change, from, done, { precondition: command.precondition });
-    if (command.type === 'answer') return this.#answerReceived.emit(from, command.answer, done);
+    if (command.type === 'answer') return this.executeAnswer(from, command.answer, done);
     if (command.type === 'offer') return this.#receiveOffer(from, command.submission, done);
     if (command.type === 'overrun') {
-      this.#overrunReported.emit(from, command.overrun);
+      this.recordOverrun(from, command.overrun);
       return done(null);
     }
     if (command.type !== 'node') return this.executeSpareCommand(from, command, done);
@@ -307,7 +264,7 @@ export class RemoteCommands {
     const { nodeHandle } = dataPlane;
     if (nodeHandle === null)
       return done(new QuorateError('watching', 'This page is only an observer and has no node.'));
-    if (isByzantineCommand(action)) return this.#byzantineReceived.emit(by, action, done);
+    if (isByzantineCommand(action)) return this.executeByzantine(by, action, done);
     if (typeof action === 'object' && action.kind === 'control') {
       links.ensureServerLinks();
       const { run: runId, action: request } = action;
@@ -330,6 +287,10 @@ export class RemoteCommands {
     else dataPlane.restartNode();
     done(null);
   }
+}
+
+export function createAbsentError(node: NodeId): QuorateError {
+  return new QuorateError('unreachable', `${node} is not present. If its tab is closed, open it again.`);
 }
 
 function createQuotaError(): QuorateError {

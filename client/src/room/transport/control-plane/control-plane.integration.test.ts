@@ -48,7 +48,7 @@ function createPlane(self = own, peer = other, isPartial = true) {
     self,
     mesh,
     scheduler: clock,
-    quotas: new RoomQuotas(clock),
+    quotas: new RoomQuotas(clock, { version: null }),
     seed: 1,
     incarnation: 1,
     identity: createFakeIdentityProvider(self, (run) => run()),

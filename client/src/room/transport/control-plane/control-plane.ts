@@ -1,9 +1,8 @@
 import { concatBytes } from '@noble/hashes/utils.js';
 import { KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
 import { decodeValue, WireError } from '@quorate/protocols/encoding';
-import type { Scheduler } from '../../../net/index.js';
 import { type FrameLane, Listeners, type Mesh, type SendOutcome } from '../../../net/index.js';
-import type { Reachability, Roster, TabPresenceTracker } from '../../members/index.js';
+import type { TabPresenceTracker, TabServices } from '../../members/index.js';
 import { type RoomDocuments, rejectionNoticeRateLimits } from '../../state/index.js';
 import type { GossipOverlayRoomServices, LazyOverlay } from './lazy-overlay.js';
 import {
@@ -32,15 +31,7 @@ const overQuota = {
 };
 
 /** The dependencies that the components above the control plane have in common. */
-export type RoomServices = {
-  readonly self: NodeId;
-  readonly scheduler: Scheduler;
-  readonly mesh: Mesh;
-  /** Emits when anything in `Room.info()` or the document may have changed. */
-  readonly changed: Listeners<[]>;
-  readonly document: RoomDocuments;
-  readonly roster: Roster;
-  readonly reachability: Reachability;
+export type RoomServices = TabServices & {
   readonly quotas: RoomQuotas;
   readonly presence: TabPresenceTracker;
   readonly controlPlane: ControlPlane;

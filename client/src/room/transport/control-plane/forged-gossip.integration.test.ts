@@ -54,7 +54,7 @@ test('a tab without a link to the host receives its real projector settings and 
   relay.send({ type: 'tab', tab });
   sim.advance(100);
   expect([ada.room.info().projectorOverlay, seenBy(ada, host)?.nodeState]).toEqual([null, 'idle']);
-  host.room.projector.setProjectorOverlay('evidence');
+  host.room.presence.setProjectorOverlay('evidence');
   sim.advanceUntil(() => ada.room.info().projectorOverlay === 'evidence', 3_000);
   const projector = sim.openWatcher();
   sim.advanceUntil(() => projector.room.info().projectorOverlay === 'evidence', 5_000);

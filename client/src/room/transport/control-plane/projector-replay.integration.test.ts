@@ -12,17 +12,17 @@ test('every tab shows the replay that the host starts, until the host returns to
       (tab) => !tab.isOpen || (tab.room.info().projectorReplay !== null) === condition,
     );
 
-  host.room.projector.setProjectorReplay(replayed);
+  host.room.presence.setProjectorReplay(replayed);
   sim.advanceUntil(allSeeReplay(true), 1_000);
   expect(projector.room.info().projectorReplay).toMatchObject({ ...replayed, by: host.room.self });
-  host.room.projector.setProjectorReplay(null);
+  host.room.presence.setProjectorReplay(null);
   sim.advanceUntil(allSeeReplay(false), 1_000);
-  host.room.projector.setProjectorOverlay('code');
+  host.room.presence.setProjectorOverlay('code');
   sim.advanceUntil(() => projector.room.info().projectorOverlay === 'code', 1_000);
-  host.room.projector.setProjectorOverlay(null);
+  host.room.presence.setProjectorOverlay(null);
   sim.advanceUntil(() => projector.room.info().projectorOverlay === null, 1_000);
 
-  host.room.projector.setProjectorReplay(replayed);
+  host.room.presence.setProjectorReplay(replayed);
   sim.advanceUntil(allSeeReplay(true), 1_000);
   host.close();
   sim.advanceUntil(allSeeReplay(false));
@@ -39,11 +39,11 @@ test('a student’s replay is not shared with other tabs unless the student is a
   const run = await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
   await sim.waitFor(host.quorate.setStudentPermissions('everything'));
   const replayed = { run, from: 1, to: 1.5, durationMs: 4_000 };
-  ada.room.projector.setProjectorReplay(replayed);
+  ada.room.presence.setProjectorReplay(replayed);
   sim.advance(2_000);
   expect(sim.tabs.map((tab) => tab.room.info().projectorReplay)).toEqual([null, null, null, null]);
   await sim.waitFor(host.quorate.members.appoint(ada.room.self));
-  ada.room.projector.setProjectorReplay(replayed);
+  ada.room.presence.setProjectorReplay(replayed);
   sim.advanceUntil(() => host.room.info().projectorReplay?.by === ada.room.self, 1_000);
 });
 
@@ -53,7 +53,7 @@ test('the projector shows the panel that the host or a co-host selected last, an
   const projector = sim.openWatcher();
   await sim.waitFor(host.quorate.members.appoint(coHost.room.self));
   const select = (tab: typeof host, name: string, data: string | null = null) => {
-    tab.room.projector.setProjectorPanel({ name, data });
+    tab.room.presence.setProjectorPanel({ name, data });
     sim.advance(2_000);
     return projector.room.info().projectorPanel;
   };
@@ -73,7 +73,7 @@ test('the projector shows the panel that the host or a co-host selected last, an
 test('oversized panel data is dropped before sending, so that other tabs still accept the panel selection', () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
   const sim = createSimulatedRoom(2, 9);
-  sim.host.room.projector.setProjectorPanel({ name: 'group', data: 'x'.repeat(10_000) });
+  sim.host.room.presence.setProjectorPanel({ name: 'group', data: 'x'.repeat(10_000) });
   sim.advance(2_000);
   expect(sim.tab(1).room.info().projectorPanel).toEqual({ name: 'group', data: null });
   expect(warn).toHaveBeenCalledOnce();

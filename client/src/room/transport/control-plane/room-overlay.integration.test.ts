@@ -67,7 +67,7 @@ function createRoom(fullMax = maxFullMeshSize) {
       // Some tabs have links before their gossip code has loaded.
       loadOverlay: (done) => void world.clock.after((tabs.size % 3) * 700, () => done(RoomGossipOverlay)),
       ...base,
-      quotas: new RoomQuotas(world.clock),
+      quotas: new RoomQuotas(world.clock, { version: null }),
       reachability,
       seed: tabs.size,
       incarnation: tabs.size + 1,

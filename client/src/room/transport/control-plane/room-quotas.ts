@@ -1,6 +1,7 @@
 import { type NodeId, type QuotaOverrun, RateQuota, type RateQuotaLimits } from '@quorate/protocols/core';
 import { readInflatedLength } from '@quorate/runtime/wire';
 import { Listeners, type Scheduler } from '../../../net/index.js';
+import { findSpare, getRoomRole, type RoomDocuments } from '../../state/index.js';
 import type { ControlMessage } from './messages.js';
 
 const mebibyte = 1024 * 1024;
@@ -32,24 +33,22 @@ export class RoomQuotas {
   readonly exceeded = new Listeners<[overrun: QuotaOverrun]>();
   readonly #rates = new Map<keyof typeof limits, RateQuota>();
   readonly #scheduler: Pick<Scheduler, 'now'>;
-  readonly #isExempt: (member: NodeId) => boolean;
-  /** Returns the member who is charged for a node. For a spare, that is its holder. */
-  readonly #getMember: (node: NodeId) => NodeId;
+  readonly #document: Pick<RoomDocuments, 'version'>;
 
-  constructor(
-    scheduler: Pick<Scheduler, 'now'>,
-    isExempt: (member: NodeId) => boolean = () => false,
-    getMember = (node: NodeId) => node,
-  ) {
+  constructor(scheduler: Pick<Scheduler, 'now'>, document: Pick<RoomDocuments, 'version'>) {
     this.#scheduler = scheduler;
-    this.#isExempt = isExempt;
-    this.#getMember = getMember;
+    this.#document = document;
   }
 
-  /** Charges a member and returns true, or returns false if its quota is used up. */
+  /** Returns the member who is charged for a node. For a spare, that is its holder. */
+  getMember(node: NodeId): NodeId {
+    return findSpare(this.#document.version?.document, node)?.holder ?? node;
+  }
+
+  /** Charges a member and returns true, or returns false if its quota is used up. The host and co-hosts have none. */
   admit(name: keyof typeof limits, node: NodeId, cost = 1): boolean {
-    const member = this.#getMember(node);
-    if (this.#isExempt(member)) return true;
+    const member = this.getMember(node);
+    if (getRoomRole(this.#document.version, member) !== 'student') return true;
     const rate =
       this.#rates.get(name) ??
       new RateQuota(

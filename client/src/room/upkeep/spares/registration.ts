@@ -65,7 +65,7 @@ export function registerSpare(room: Room, slot: number, spare: Signer, done: Don
     return done(new QuorateError('unreachable', 'Neither the host nor a co-host is present.'));
   spare.sign(encodeSpareConsent(policy.host, room.self), (signature) => {
     if (signature === null) return done(new QuorateError('internal', 'The spare node could not sign.'));
-    room.lazyCommands.sendSpareCommand(
+    room.commands.send(
       teacher,
       { type: 'addSpare', slot, key: spare.publicKey, signature: signature.slice() },
       done,

@@ -40,7 +40,7 @@ export function requestSpares(room: Room, holder: NodeId, count: number, done: D
       return done(new QuorateError('no-spares', 'The tab that holds the spare nodes does not respond.'));
     if (scheduler.now() >= repeatAtMs) {
       repeatAtMs = scheduler.now() + waitMs.repeat;
-      room.lazyCommands.sendSpareCommand(holder, { type: 'runSpares', lastSlot: count - 1 }, (error) => {
+      room.commands.send(holder, { type: 'runSpares', lastSlot: count - 1 }, (error) => {
         reply = error;
       });
     }

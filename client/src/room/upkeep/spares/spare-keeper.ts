@@ -36,7 +36,7 @@ export class SpareKeeper {
     const room = this.#room;
     for (const { slot } of listSpares(room.document, [room.self])) this.#admitted.add(slot);
     const registrar = new SpareRegistrar(room);
-    room.lazyCommands.executeSpareCommand = (from, command, done) =>
+    room.commands.executeSpareCommand = (from, command, done) =>
       command.type === 'addSpare'
         ? registrar.receive(from, command, done)
         : done(this.#accept(from, command.lastSlot));
