@@ -16,6 +16,8 @@ test.each(
       ...fixedSeeds,
       // A reopened page receives the nodes' reports before the group's current document.
       758_892_986,
+      // A page lacks a follower's trace while the leader equivocates.
+      5_000_106,
       463201060,
       57223514,
       17547321,

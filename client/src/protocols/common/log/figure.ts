@@ -46,10 +46,14 @@ function findDelivery({ state }: DrawnRun, node: NodeId, index: Index): string |
   return state.deliveries.get(node)?.shown.findLast(({ id }) => id.endsWith(`/${index}`))?.preview;
 }
 
-/** Returns a node's entry. If the node has not reported it, it is assumed to equal the other nodes' entries. */
+/** Returns a node's entry. If the node has not reported it, it is assumed to equal the other nodes' entries, unless those differ. */
 function findContent(run: DrawnRun, node: NodeId, index: Index, epoch: Epoch | undefined): EntryContent {
   const own = run.state.nodes.get(node)?.entries?.get(`${index}/${epoch}`);
   if (own !== undefined) return own;
+  const others = [...run.state.nodes.values()].flatMap(
+    ({ entries }) => entries?.get(`${index}/${epoch}`) ?? [],
+  );
+  if (others.some(({ text }) => text !== others[0]?.text)) return {};
   const kinds = run.state.narration.internalEntries.get(index);
   const kind = epoch === undefined ? [...(kinds?.values() ?? [])].at(-1) : kinds?.get(epoch);
   return { text: findCommand(run, index, epoch)?.text, kind };
