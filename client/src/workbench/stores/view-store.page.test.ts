@@ -159,6 +159,17 @@ test('shows a node as crashed after its tab is removed from the room', async () 
   ]);
 });
 
+test('keeps an outage in the history while the page confirms its presence again', async () => {
+  const { store, setContact, draw, emit } = makeStore();
+  emit(good);
+  for (const contact of ['responding', 'vanished', 'unconfirmed', 'unconfirmed', 'vanished'] as const) {
+    setContact('n1', contact);
+    store.requestRedraw();
+    await draw();
+  }
+  expect(store.panels.value.narration.events.filter(({ kind }) => kind === 'crashed')).toHaveLength(1);
+});
+
 test('shows the current state of another run as soon as it is selected', async () => {
   const { store, draw, emit, selectRun } = makeStore();
   emit(good, { ...good, node: 'n2', run: 'other' });

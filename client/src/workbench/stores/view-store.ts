@@ -333,8 +333,10 @@ export class ViewStore {
     const [table, tableBefore] = [this.#readTable(), this.#table];
     this.#table = table;
     // An outage enters the history once the node's tab is absent, because a link falls silent too easily.
-    const down = [...(table ?? [])].filter(([, { contact }]) =>
-      ['vanished', 'crashed', 'left'].includes(contact),
+    // It lasts until presence shows otherwise.
+    const wasDown = this.#views.get(this.#cluster.status.peek().run ?? '')?.view.down;
+    const down = [...(table ?? [])].filter(([node, { contact }]) =>
+      contact === 'unconfirmed' ? wasDown?.has(node) : ['vanished', 'crashed', 'left'].includes(contact),
     );
     this.#updateProtocols();
     // If reducing a batch throws, its events are lost. The next keyframe restores each node's state.

@@ -49,3 +49,44 @@ test('a responding voter whose reports never arrive is unknown, and then silent'
   sim.advance(1_000);
   expect(readKind(host, mute)).toBe('crashed');
 });
+
+test('the time for which a page was suspended does not count as waiting for a report', async () => {
+  const { sim, leader, others } = await start('raft');
+  const [phone = leader] = others;
+  leader.room.trace.publishSummary = leader.room.trace.repeatSummary = () => undefined;
+  leader.room.trace.addOwnChunk = () => undefined;
+  sim.advance(2_000);
+  for (const awakeMs of [200, 3_000]) {
+    phone.freeze();
+    sim.advance(9_000);
+    phone.thaw();
+    sim.advance(awakeMs);
+  }
+  expect(readKind(phone, leader)).toBe('unknown');
+});
+
+test('the time for which a run was secret does not count as waiting for a report', async () => {
+  const sim = createSimulatedRoom(4, 1);
+  const [{ host }, slow] = [sim, sim.tab(1)];
+  slow.room.trace.publishSummary = () => undefined;
+  await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
+  const id = await sim.waitFor(host.quorate.breakpoints.add({ action: 'hold', on: { event: 'report' } }));
+  sim.advance(15_000);
+  await sim.waitFor(host.quorate.breakpoints.remove(id));
+  sim.advance(3_000);
+  expect(readKind(host, slow)).toBe('unknown');
+});
+
+test('a non-voter that has vanished is silent again soon after the page becomes visible', async () => {
+  const sim = createSimulatedRoom(4, 1);
+  const [{ host }, other] = [sim, sim.tab(3)];
+  await sim.waitFor(
+    host.quorate.start({ protocol: 'gossip', voters: sim.tabs.slice(0, 3).map(({ id }) => id) }),
+  );
+  sim.advanceUntil(() => readKind(host, other) === 'up', 6_000);
+  other.kill();
+  sim.advance(60_000);
+  host.setHidden(false);
+  sim.advance(3_100);
+  expect(readKind(host, other)).toBe('silent');
+});

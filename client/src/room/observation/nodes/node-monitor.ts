@@ -41,6 +41,8 @@ export class NodeMonitor {
   #wokeAtMs: number;
   #awakeAtMs: number;
   #runAtMs = 0;
+  /** When the run was last secret. Its nodes withheld their reports until then. */
+  #secretAtMs = Number.NEGATIVE_INFINITY;
   /** Until when a page that has woken up may still be processing buffered summaries, including forwarded ones. */
   #backlogUntilMs = Number.NEGATIVE_INFINITY;
   /**
@@ -116,17 +118,16 @@ export class NodeMonitor {
   }
 
   #scheduleTick(): void {
-    this.#cancelTick = this.#context.scheduler.after(tickMs.every, () => {
+    const { scheduler, page } = this.#context;
+    this.#cancelTick = scheduler.after(tickMs.every, () => {
       this.#catchUp();
+      if (isRunSecret(this.#run)) this.#secretAtMs = scheduler.now();
+      const listenedMs = scheduler.now() - Math.max(this.#wokeAtMs, this.#secretAtMs);
+      for (const [node, { contact }] of this.#table) if (contact === 'unconfirmed') this.#updateContact(node);
       for (const node of this.#listVoters()) {
         this.#updateContact(node);
         const { kind, sinceMs = 0 } = this.#table.get(node) ?? {};
-        // The nodes of a secret run withhold their reports.
-        if (
-          kind === 'unknown' &&
-          this.#context.page.wallMs() - sinceMs >= maxWaitMs.report &&
-          !isRunSecret(this.#run)
-        )
+        if (kind === 'unknown' && Math.min(page.wallMs() - sinceMs, listenedMs) >= maxWaitMs.report)
           this.#apply({ type: 'overdue', node });
       }
       this.#announce();
