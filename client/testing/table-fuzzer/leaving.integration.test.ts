@@ -249,3 +249,21 @@ test('a removed node keeps the leader if its page noticed the loss of its Wi-Fi 
   expectVoters('Ada', 'Bo', 'Cy', 'Di');
   expect(readLeadership(ada)).toEqual(before);
 });
+
+test.each([1, 1 / 10])(
+  'at speed %d, the leader stays although a removed node has raised its term',
+  async (speed) => {
+    const { room, ada, di, expectVoters, expectLog } = await openUsedTable(4);
+    await room.waitFor(ada.quorate.speed.set(speed));
+    room.advance(1_000);
+    room.disconnect(di, 60_000);
+    room.advance(25_000);
+    await room.waitFor(ada.quorate.groups.continueWithout(di.id));
+    room.advance(30_000);
+    const { epoch } = di.quorate.status();
+    expect(epoch).toBeGreaterThan(ada.quorate.status().epoch);
+    expectVoters('Ada', 'Bo', 'Cy', 'Di');
+    expect(readLeadership(ada)).toEqual([ada.id, epoch + 1]);
+    await expectLog(di);
+  },
+);

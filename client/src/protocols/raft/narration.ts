@@ -23,9 +23,13 @@ export const raftHeadlineRules: HeadlineRules<RaftElectionStep> = {
     // An election in a newer term overrides a node that still reports itself as leader, such as a locked phone.
     const leaderTerm = findEpoch(narration, findLeader(narration.nodeTable));
     const change = { ...election, overridesLeader: election.epoch > leaderTerm };
-    const transfer = narration.notes.findLast(({ code }) => code === 'timeout-now');
-    if (transfer?.data['term'] === election.epoch - 1 && election.nodes.includes(transfer.node))
-      return { ...change, step: 'transfer', nodes: [transfer.node] };
+    const cause = narration.notes.findLast(({ code }) => code === 'timeout-now' || code === 'learner-ahead');
+    if (cause?.data['term'] === election.epoch - 1 && election.nodes.includes(cause.node))
+      return {
+        ...change,
+        step: cause.code === 'timeout-now' ? 'transfer' : 're-election',
+        nodes: [cause.node],
+      };
     return { ...change, step: isSplitVote(narration, quorum, election) ? 'split-vote' : 'election' };
   },
   countVotes: ({ notes }, leader, term) => {

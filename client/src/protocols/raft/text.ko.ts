@@ -71,6 +71,11 @@ export const raft: typeof raftText.value = {
       text: (names) => `${appendKoreanParticle(summarizeNames(names), '이/가')} 후보가 되었습니다.`,
       why: (term) => `임기(term) ${formatNumber(term)}의 리더를 맡기려고 리더가 TimeoutNow를 보냈습니다.`,
     },
+    're-election': {
+      text: (names) => `${appendKoreanParticle(summarizeNames(names), '이/가')} 후보가 되었습니다.`,
+      why: (term) =>
+        `돌아온 노드의 임기(term)가 더 높아서 리더가 임기 ${formatNumber(term)}의 선거에 다시 나섭니다.`,
+    },
     election: {
       text: (names) =>
         `${appendKoreanParticle(summarizeNames(names), '이/가')} 타임아웃되어 후보가 되었습니다.`,
@@ -161,6 +166,8 @@ export const raft: typeof raftText.value = {
       `${getNodeNameFromField(d, 'to', name)}에게 필요한 ${formatEventField(d, 'nextIndex')}번 엔트리가 ${me}의 로그에서 압축되어 스냅샷을 보냅니다(InstallSnapshot).`,
     'note:learners-added': (me, d, name) =>
       `${appendKoreanParticle(me, '이/가')} ${appendKoreanParticle(summarizeNames(getNodeNamesFromField(d, 'learners', name)), '을/를')} 학습자(learner)로 추가했습니다. 먼저 투표권 없이 로그를 따라잡습니다.`,
+    'note:learner-ahead': (me, d, name) =>
+      `돌아온 ${getNodeNameFromField(d, 'from', name)}의 임기(${formatEventField(d, 'term')})가 더 높아서 ${appendKoreanParticle(me, '이/가')} 바로 선거를 시작합니다.`,
     'note:learner-caught-up': (me, d, name) =>
       `${appendKoreanParticle(getNodeNameFromField(d, 'node', name), '이/가')} ${me}의 로그를 따라잡아 투표 노드가 될 수 있습니다.`,
     'note:learner-too-slow': (me, d, name) =>

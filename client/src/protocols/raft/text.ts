@@ -38,7 +38,7 @@ const roles: { readonly [role: string]: string } = {
 };
 
 /** The stages of an election that the headline distinguishes. */
-export type RaftElectionStep = 'pre-vote' | 'election' | 'split-vote' | 'transfer';
+export type RaftElectionStep = 'pre-vote' | 'election' | 'split-vote' | 'transfer' | 're-election';
 
 /** Text for Raft. */
 export const raftText = defineText('raft', {
@@ -78,6 +78,11 @@ export const raftText = defineText('raft', {
       text: (names: readonly string[]) => `${summarizeNames(names)} became a candidate.`,
       why: (term: number) =>
         `The leader sent TimeoutNow to transfer leadership in term ${formatNumber(term)}.`,
+    },
+    're-election': {
+      text: (names: readonly string[]) => `${summarizeNames(names)} became a candidate.`,
+      why: (term: number) =>
+        `A returning node had a higher term, so the leader asks to be elected again in term ${formatNumber(term)}.`,
     },
     election: {
       text: (names: readonly string[]) =>
@@ -153,6 +158,8 @@ export const raftText = defineText('raft', {
       `${getNodeNameFromField(d, 'to', name)} needs entry ${formatEventField(d, 'nextIndex')}, which ${me} has compacted, so it gets a snapshot (InstallSnapshot).`,
     'note:learners-added': (me, d, name) =>
       `${me} added ${summarizeNames(getNodeNamesFromField(d, 'learners', name))} without a vote, to catch up first.`,
+    'note:learner-ahead': (me, d, name) =>
+      `${getNodeNameFromField(d, 'from', name)} returned with the higher term ${formatEventField(d, 'term')}, so ${me} starts an election immediately.`,
     'note:learner-caught-up': (me, d, name) =>
       `${getNodeNameFromField(d, 'node', name)} caught up with ${me}’s log and can become a voter.`,
     'note:learner-too-slow': (me, d, name) =>

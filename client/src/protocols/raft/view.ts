@@ -19,7 +19,7 @@ export const raftView: ProtocolView = {
         'note:pre-vote-granted': { kind: 'responses', keys: ['to', 'term', 'reason'] },
         'note:pre-vote-refused': { kind: 'responses', keys: ['to', 'term', 'reason'] },
       },
-      keptNotes: ['vote-granted', 'vote-refused', 'timeout-now', 'stepped-down'],
+      keptNotes: ['vote-granted', 'vote-refused', 'timeout-now', 'learner-ahead', 'stepped-down'],
     },
     figure: raftFigure,
     hasElectionTimeout: true,

@@ -1,8 +1,15 @@
 import { sendWhenDurable } from '../common/log/index.js';
-import { addTraceNote, isRuleDisabled, type NodeId, type Removal, type WriteId } from '../core/index.js';
+import {
+  addTraceNote,
+  type Epoch,
+  isRuleDisabled,
+  type NodeId,
+  type Removal,
+  type WriteId,
+} from '../core/index.js';
 import { getOtherVoters, isQuorum, isVoter } from './configuration.js';
 import { isAddedAfter, mayBeCandidate } from './extensions/configuration-history.js';
-import { becomeFollower } from './follower.js';
+import { adoptTerm, becomeFollower } from './follower.js';
 import { becomeLeader } from './leader.js';
 import * as logs from './log.js';
 import type {
@@ -12,6 +19,7 @@ import type {
   RequestVoteResponse,
   ServerMessage,
 } from './messages.js';
+import { isRecentlyActive } from './progress.js';
 import type { CandidateRole, RaftRole, VoteResponses } from './state.js';
 import {
   electionTimerName,
@@ -94,6 +102,26 @@ export function onTimeoutNow(step: RaftStepContext, from: NodeId): void {
   const { state } = step;
   if (state.role.name === 'leader' || state.installing !== null || !mayBeCandidate(state)) return;
   addTraceNote(step, 'timeout-now', { from, term: state.currentTerm });
+  startElection(step, true);
+}
+
+/**
+ * Adopts a higher term (section 5.1). A leader that receives it from a learner then starts an election at once, and is
+ * normally elected again before any follower times out. The learner has raised its term in lost elections before an
+ * earlier removal, and cannot catch up until the cluster's term is as high.
+ */
+export function onHigherTerm(step: RaftStepContext, from: NodeId, term: Epoch): void {
+  const { role, configuration } = step.state;
+  // During a transfer or without a quorum, the term may be a successor's, whom an election would depose.
+  const shouldCampaign =
+    role.name === 'leader' &&
+    configuration.learners.includes(from) &&
+    role.transfer === null &&
+    isQuorum(configuration, (node) => isRecentlyActive(step, role, node));
+  adoptTerm(step, term, from);
+  if (!shouldCampaign) return;
+  addTraceNote(step, 'learner-ahead', { from, term });
+  // As in a transfer, the leader permits the election, so voters with CheckQuorum must not ignore it.
   startElection(step, true);
 }
 

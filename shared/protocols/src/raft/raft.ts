@@ -22,6 +22,7 @@ import {
   forgetLeader,
   isDisruptiveVoteRequest,
   onElectionTimeout,
+  onHigherTerm,
   onOwnVotePersisted,
   onRequestPreVote,
   onRequestPreVoteResponse,
@@ -37,7 +38,7 @@ import {
   onSnapshotTaken,
   takeSnapshotIfDue,
 } from './extensions/snapshots.js';
-import { adoptTerm, onAppendEntries, stepDown } from './follower.js';
+import { onAppendEntries, stepDown } from './follower.js';
 import {
   onAppendEntriesResponse,
   onClientRequests,
@@ -204,7 +205,7 @@ function onServerMessage(step: RaftStepContext, from: NodeId, message: ServerMes
   if (!mayAdoptPeerCounter(state, message.term, state.currentTerm)) return;
   if (isDisruptiveVoteRequest(step, from, message)) return;
   if (message.type === 'requestVote') deferToUnknownCandidate(step, from, message);
-  if (message.term > state.currentTerm) adoptTerm(step, message.term, from);
+  if (message.term > state.currentTerm) onHigherTerm(step, from, message.term);
   // Nodes with lower terms also grant pre-votes, so the response is matched by `requestTerm` instead.
   if (message.type === 'requestPreVoteResponse') return onRequestPreVoteResponse(step, from, message);
   if (message.term < state.currentTerm) return onStaleTerm(step, from, message);

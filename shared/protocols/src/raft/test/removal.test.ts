@@ -116,6 +116,39 @@ describe('removing servers', () => {
     expect(cluster.state('s3').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
   });
 
+  it.each([false, true])(
+    'the leader is elected again if it adds a node that raised its term before its removal (CheckQuorum %s)',
+    (checkQuorum) => {
+      const cluster = createClusterWithLeader(4, { preVote: false, checkQuorum });
+      cluster.reconfigure('s1', 's1', 's2', 's3');
+      cluster.advanceTime(2_000, isolating('s4'));
+      const { currentTerm } = cluster.state('s4');
+      expect(currentTerm).toBeGreaterThan(cluster.state('s1').currentTerm);
+      cluster.reconfigure('s1', 's1', 's2', 's3', 's4');
+      cluster.advanceTime(100);
+      expect(cluster.leader()).toBe('s1');
+      cluster.reconfigure('s1', 's1', 's2', 's3', 's4');
+      cluster.advanceTime(2_000);
+      expect(cluster.state('s4')).toMatchObject({
+        leader: 's1',
+        currentTerm: currentTerm + 1,
+        configuration: makeStableConfiguration('s1', 's2', 's3', 's4'),
+      });
+    },
+  );
+
+  it.each([
+    ['a voter', 'b', 0, 'follower'],
+    ['a learner', 'd', 0, 'candidate'],
+    ['a learner, after losing its quorum', 'd', 10_000, 'follower'],
+  ])('a leader that receives a higher term from %s', (_, from, afterMs, role) => {
+    const server = electAsLeader(
+      createServerWithConfiguration({ voters: ['a', 'b', 'c'], incoming: null, learners: ['d'] }),
+    );
+    server.deliver(from, makeAppendSuccess(0, 9), testNowMs + afterMs);
+    expect(server.state.role.name).toBe(role);
+  });
+
   it('the leader removes an unreachable follower and sends it no more messages', () => {
     const cluster = createClusterWithLeader(3);
     cluster.crash('s3');
