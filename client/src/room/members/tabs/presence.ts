@@ -328,14 +328,19 @@ export class TabPresenceTracker {
       .sort((a, b) => rank(a) - rank(b));
     const spares = version?.document.spares ?? [];
     const people = nodes.filter(({ id }) => !findSpare(version?.document, id));
-    // A run has only one holder's spares, so all spares with the same slot share a name.
+    // Spares with the same slot share a name, except within one cluster, where a hand-over brings a second holder's.
+    const servers = version?.document.runs.at(-1)?.servers ?? [];
+    const repeated = [...new Set([...servers, ...(listGroupNodes(version?.document) ?? [])])]
+      .flatMap((node) => findSpare(version?.document, node) ?? [])
+      .filter(({ slot }, i, all) => all.findIndex((spare) => spare.slot === slot) < i);
     const names = assignUniqueNames([
       ...people.map((record) => ({ id: record.id, name: this.#nameOf(record) })),
       ...spareNames.map((name, slot) => ({ id: String(slot), name })),
+      ...repeated.map(({ node, slot }) => ({ id: node, name: spareNames[slot] ?? '' })),
     ]);
     return new Map([
-      ...names,
       ...spares.map(({ node, slot }) => [node, names.get(String(slot)) ?? ''] as const),
+      ...names,
     ]);
   }
 
