@@ -62,6 +62,7 @@ class Evening {
   readonly #leavers = new Set<VirtualTab>();
   #accidentEndsAtMs = 0;
   #writes = 0;
+  #isQuiet = false;
 
   constructor(table: Table) {
     this.#table = table;
@@ -132,6 +133,7 @@ class Evening {
     table.talksUntilMs = Number.POSITIVE_INFINITY;
     while (table.away.size > 0) await this.pass(turnMs);
     table.note('the network is quiet');
+    this.#isQuiet = true;
     for (const tab of room.students) tab.open();
     const untilMs = table.nowMs + settleMs;
     for (let settled = 0; settled < 8 && table.nowMs < untilMs; ) {
@@ -297,12 +299,17 @@ class Evening {
     this.#sayGoodbye(tab);
   }
 
+  /** A leaving page also leaves the server. If that message is lost, the server lists it as it does a vanished phone. */
   #sayGoodbye(tab: VirtualTab): void {
-    const { students, latecomers, clock } = this.#table.room;
+    const table = this.#table;
+    const { students, latecomers, clock } = table.room;
+    const isLost = !this.#isQuiet && table.chance(0.3);
     students.splice(students.indexOf(tab), 1);
     tab.room.leave();
-    this.#keepAway(tab, 'leaves', 2_000, () => latecomers.push(tab));
-    clock.after(500, () => tab.kill());
+    this.#keepAway(tab, isLost ? 'leaves, unknown to the server,' : 'leaves', 2_000, () =>
+      latecomers.push(tab),
+    );
+    clock.after(500, () => (isLost ? tab.kill() : tab.close()));
   }
 
   #handOver(tab: VirtualTab): void {
@@ -362,10 +369,7 @@ class Evening {
     const isFree = tab.room.document?.groupWork?.assignment?.activity.kind === 'protocol';
     this.#table.note(`${tab.name} ${isFree ? `submits ${path}` : `answers ${question}`}`);
     this.#table.act(async () => {
-      if (!isFree) {
-        await tab.quorate.groups.answer(question, 'a');
-        return this.#ledger.recordAnswer(tab, question);
-      }
+      if (!isFree) return this.#ledger.answer(tab, question);
       if (run === null || findManifest(protocol ?? '')?.kind !== 'log') return;
       await tab.quorate.client.submit({ op: 'put', path, value: 'pizza' });
       this.#ledger.recordCommit({ run, path });

@@ -56,8 +56,10 @@ export class Ledger {
       this.#table.fail(`${name} still votes or leads after handing over`);
   }
 
-  recordAnswer(author: VirtualTab, question: string): void {
+  /** Gives an answer and records it. It belongs to the activity in which it was given, which may end before the page confirms it. */
+  async answer(author: VirtualTab, question: string): Promise<void> {
     const [serial, node] = [getSerial(author), author.id];
+    await author.quorate.groups.answer(question, 'a');
     const isKept = (tab: VirtualTab): boolean =>
       getSerial(tab) !== serial ||
       tab.room.document?.group?.answers.some((each) => each.node === node && each.question === question) ===
