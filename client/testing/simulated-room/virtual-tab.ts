@@ -120,6 +120,7 @@ export class VirtualTab {
    */
   #previousPage: OpenPage | null = null;
   #haltedAtMs = Number.POSITIVE_INFINITY;
+  #isSpare = false;
 
   constructor(name: string, environment: SimulationEnvironment, isWatching = false) {
     this.name = name;
@@ -358,6 +359,7 @@ export class VirtualTab {
     const spare =
       this.spares.get(slot) ?? new VirtualTab(`${this.id.slice(0, 8)} ${slot}`, this.#environment);
     this.spares.set(slot, spare);
+    spare.#isSpare = true;
     let isStopped = false;
     scheduler.soon(() => {
       if (spare.isOpen) spare.kill();
@@ -457,7 +459,7 @@ export class VirtualTab {
       identity: ports.createIdentity(),
       code,
       signer: this.isWatching ? null : ports.createSigner(),
-      browser: 'Chrome/laptop',
+      browser: this.#isSpare ? '' : 'Chrome/laptop',
       launchSpare: this.#environment.hasSpares ? (launch) => this.#launchSpare(launch, scheduler) : null,
       page,
       admission: ports.admission,

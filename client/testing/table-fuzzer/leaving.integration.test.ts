@@ -267,3 +267,47 @@ test.each([1, 1 / 10])(
     await expectLog(di);
   },
 );
+
+test('a successor’s spares have other names than the leaver’s, and keep them in that run', async () => {
+  const { room, ada, bo, leave, expectVoters } = await openUsedTable(2);
+  const listNames = (nodes: readonly string[]) =>
+    nodes.map((node) => bo.quorate.room().tabs.find(({ id }) => id === node)?.name);
+  const handingOver = ada.quorate.groups.handOver();
+  room.advanceUntil(() => bo.quorate.status().incoming.length > 0);
+  const { voters, incoming } = bo.quorate.status();
+  expect(listNames(voters)).toEqual(['Ada', 'Bo', 'Iris', 'Kofi']);
+  expect(listNames(incoming)).toEqual(['Bo', 'Iris (2)', 'Kofi (2)', 'Nele']);
+  await room.waitFor(handingOver, 90_000);
+  leave(ada);
+  expectVoters('Bo', 'spare', 'spare', 'spare');
+  expect(listNames(incoming)).toEqual(['Bo', 'Iris (2)', 'Kofi (2)', 'Nele']);
+});
+
+test.each(['locked', 'awake'])(
+  'the log survives if a stale host’s version lacks the spares of a holder who is %s',
+  async (holderState) => {
+    const { room, ada, bo, cy, di, ed, handOver, expectVoters, expectLog } = await openUsedTable(3);
+    await handOver(ada);
+    di.open();
+    expectVoters('Bo', 'Cy', 'Di');
+    await handOver(bo, cy);
+    expectVoters('Di', 'spare', 'spare', 'spare');
+    const { run } = di.quorate.status();
+    // The host appoints a newcomer without having seen Di, and that version outranks Di's.
+    room.partition([di]);
+    ada.open();
+    ed.open();
+    room.advanceUntil(() => ada.room.admission.policy.coHostList.coHosts.includes(ed.id), 60_000);
+    if (holderState === 'locked') {
+      room.lock(di);
+      cy.open();
+      room.advance(40_000);
+      room.unlock(di);
+    }
+    room.partition([]);
+    room.advance(60_000);
+    expectVoters(...(holderState === 'locked' ? ['Ada', 'Cy', 'Di', 'Ed'] : ['Ada', 'Di', 'Ed']));
+    expect(ada.quorate.status().run).toBe(run);
+    await expectLog(ed);
+  },
+);

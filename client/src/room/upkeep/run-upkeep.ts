@@ -48,6 +48,10 @@ type Plan = {
   readonly people: readonly NodeId[];
   readonly joined: readonly NodeId[];
   readonly left: readonly NodeId[];
+  /** Whether some of `left` have not provably departed. This tab's room document may only lack their seats or entries. */
+  readonly isUnexplained: boolean;
+  /** Whether those may be the spares of an absent member, who registers them again on returning. */
+  readonly awaitsHolder: boolean;
   /** The spares among the voters that are still needed. */
   readonly spares: readonly NodeId[];
   readonly missingSpares: number;
@@ -144,20 +148,25 @@ export class RunUpkeep {
       .flatMap(({ node }) => (voters.includes(node) ? node : []))
       .sort((a, b) => rank(a) - rank(b))
       .slice(0, count);
+    const left = voters.filter((node) => !people.includes(node) && !findSpare(room.document, node));
+    const isUnexplained = left.some((node) => !this.#hasDeparted(node));
     return {
       run,
       seen,
       membership,
       people,
       joined: people.filter((node) => !voters.includes(node)),
-      left: voters.filter((node) => !people.includes(node) && !findSpare(room.document, node)),
+      left,
+      isUnexplained,
+      awaitsHolder: isUnexplained && people.some((node) => !isAtTable(room, node)),
       spares,
       missingSpares: count - spares.length,
     };
   }
 
   /** Returns whether the run differs from the table, and has done so for long enough. */
-  #isDue({ run, membership, people, joined, left, spares, missingSpares }: Plan): boolean {
+  #isDue(plan: Plan): boolean {
+    const { run, membership, people, joined, left, spares, missingSpares } = plan;
     const wanted = [...people, ...spares];
     const present = [...listActiveServers(run), ...membership.learners, ...membership.incoming];
     const isEqual =
@@ -166,16 +175,15 @@ export class RunUpkeep {
       wanted.every((node) => !run.retired.includes(node)) &&
       membership.learners.length === 0 &&
       present.every((node) => wanted.includes(node));
-    const key = isEqual || run.paused || people.length === 0 ? '' : [run.id, joined, left].join(' ');
+    const key =
+      isEqual || run.paused || people.length === 0 ? '' : [run.id, joined, left, plan.awaitsHolder].join(' ');
     if (key !== this.#difference.key)
       this.#difference = { key, sinceMs: this.#nowMs, pendingAtMs: -Infinity };
     if (key === '') return false;
     this.#checking.request();
-    const isUnexplained = left.some((node) => !this.#hasDeparted(node));
-    return this.#nowMs - this.#difference.sinceMs >= waitMs[isUnexplained ? 'limit' : 'settle'];
+    return this.#nowMs - this.#difference.sinceMs >= waitMs[plan.isUnexplained ? 'limit' : 'settle'];
   }
 
-  /** A voter without a seat may only be unknown to this tab, whose room document can lag behind the group's. */
   #hasDeparted(node: NodeId): boolean {
     const room = this.#room;
     const { groupWork, removed = [], replaced = [] } = room.document ?? {};
@@ -186,8 +194,9 @@ export class RunUpkeep {
   }
 
   /** Returns whether the voters cannot change: the protocol's are fixed, or a quorum will never return. */
-  #needsNewRun({ run, membership }: Plan): boolean {
+  #needsNewRun({ run, membership, awaitsHolder }: Plan): boolean {
     if (findManifest(run.protocol)?.voters.canChange !== true) return true;
+    if (awaitsHolder) return false;
     // A configuration that names a retired server is out of date, and says nothing about the quorum.
     if ([...membership.voters, ...membership.incoming].some((node) => run.retired.includes(node)))
       return false;

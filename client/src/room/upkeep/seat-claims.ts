@@ -62,8 +62,9 @@ export function listStudents(
   const takesPart = ({ id, host, coHost, replacedBy }: TabInfo): boolean =>
     (host ? includesHost : !(coHost && hasTeachers) || replacedBy !== undefined) ||
     findGroupOf(groups, id) !== undefined;
-  const tabs = room
-    .info()
-    .tabs.filter((tab) => !tab.watching && !tab.holder && tab.presence === 'here' && takesPart(tab));
+  // A spare's own record has no browser, which identifies it even if this tab's room document lacks its entry.
+  const isPerson = ({ watching, holder, browser }: TabInfo): boolean =>
+    !watching && !holder && browser !== '';
+  const tabs = room.info().tabs.filter((tab) => isPerson(tab) && tab.presence === 'here' && takesPart(tab));
   return room.reachability.inOrderOfJoining(tabs.map(({ id }) => id));
 }

@@ -4,12 +4,15 @@ import { isHostOrCoHost } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
 import type { Room } from '../../room.js';
 import {
+  createFailureLogger,
   createPermissionDeniedError,
-  isUnusedSpare,
+  findSpare,
   listGroupNodes,
   listSpares,
+  type Signer,
   spareNames,
 } from '../../state/index.js';
+import { listActiveServers } from '../runs/table-voters.js';
 import { countReserveSpares, countSpareSlots, registerSpare, SpareRegistrar } from './registration.js';
 
 const checkEveryMs = 250;
@@ -24,6 +27,8 @@ export class SpareKeeper {
   readonly #moved = new Set<number>();
   /** The slots whose spares have run before. They have tickets, so they can start without a teacher. */
   readonly #admitted = new Set<number>();
+  /** The keys with which spares have started. The room document loses their entries if its version loses a conflict. */
+  readonly #signers = new Map<number, Signer>();
   #request = { lastSlot: -1, occasion: '' };
   #retryAtMs = 0;
   #isStopped = false;
@@ -46,7 +51,8 @@ export class SpareKeeper {
       room.page.scheduler,
     );
     const follow = (): void => {
-      const isHolder = this.#running.size > 0 || listSpares(room.document, [room.self]).length > 0;
+      const isHolder =
+        this.#running.size + this.#signers.size > 0 || listSpares(room.document, [room.self]).length > 0;
       if (isHolder || countReserveSpares(room) > 0) updating.request();
     };
     room.onChange(follow);
@@ -82,6 +88,11 @@ export class SpareKeeper {
     return listSpares(document, [self]).find((spare) => spare.slot === slot)?.node ?? '';
   }
 
+  #findLostSigner(slot: number): Signer | undefined {
+    const signer = this.#admitted.has(slot) ? this.#signers.get(slot) : undefined;
+    return signer && !findSpare(this.#room.document, signer.node) ? signer : undefined;
+  }
+
   #responds(slot: number): boolean {
     return this.#room.isResponding(this.#findNode(slot));
   }
@@ -93,8 +104,9 @@ export class SpareKeeper {
     // A lesson's runs can differ in size.
     if (document.lesson !== null && this.#running.has(slot)) return true;
     const isRequested = slot <= this.#request.lastSlot && this.#request.occasion === this.#occasion;
-    const node = this.#findNode(slot);
-    return isRequested || (node !== '' && !isUnusedSpare(document, document.runs.at(-1) ?? null, node));
+    const node = this.#findNode(slot) || this.#findLostSigner(slot)?.node;
+    const run = document.runs.at(-1);
+    return isRequested || (run !== undefined && listActiveServers(run).some((server) => server === node));
   }
 
   #update(): void {
@@ -104,8 +116,22 @@ export class SpareKeeper {
       if (!this.#isNeeded(slot)) {
         this.#running.delete(slot);
         stop?.();
-      } else if (stop === undefined && !this.#moved.has(slot) && !this.#responds(slot)) this.#launch(slot);
+      } else if (stop !== undefined || this.#moved.has(slot)) this.#restoreEntry(slot);
+      else if (!this.#responds(slot)) this.#launch(slot);
     }
+  }
+
+  /** Registers a running spare again if the room document has lost it. Its signer may be unable to repeat that change. */
+  #restoreEntry(slot: number): void {
+    const [signer, nowMs] = [this.#findLostSigner(slot), this.#room.page.scheduler.now()];
+    if (signer === undefined || nowMs < this.#retryAtMs) return;
+    this.#retryAtMs = nowMs + retryMs;
+    registerSpare(
+      this.#room,
+      slot,
+      signer,
+      createFailureLogger('A spare node could not be registered again'),
+    );
   }
 
   #launch(slot: number): void {
@@ -114,7 +140,10 @@ export class SpareKeeper {
     if (room.launchSpare === null || scheduler.now() < this.#retryAtMs) return;
     const stop = room.launchSpare({
       slot,
-      register: (signer, done) => registerSpare(room, slot, signer, done),
+      register: (signer, done) => {
+        this.#signers.set(slot, signer);
+        registerSpare(room, slot, signer, done);
+      },
       onEnd: (error) => {
         if (this.#running.get(slot) !== stop) return;
         this.#running.delete(slot);
