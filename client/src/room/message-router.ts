@@ -57,7 +57,7 @@ export class MessageRouter {
       () => (reachability.isLargeRoom ? recordIntervalMsPerTab * reachability.tabCount : 0),
       scheduler,
     );
-    controlPlane.onMessage((from, message) => this.#receive(from, message));
+    controlPlane.messages.add((from, message) => this.#receive(from, message));
     controlPlane.onLinkChange((peer, isUp, hasLeft) => this.#linkChanged(peer, isUp, hasLeft));
     controlPlane.onRefused((by, refusal) => this.#receiveRefusal(by, refusal));
     controlPlane.onBadMessage(logBadMessage);
@@ -70,7 +70,6 @@ export class MessageRouter {
     });
     components.groupSync.onMet((peer) => this.#greetGroupPeer(peer));
     components.presence.onRecord((tab) => this.#recordChanged(tab));
-    tunnels.onMessage((from, message) => this.#receive(from, message));
     tunnels.onTunnelChange((peer) => this.#tunnelChanged(peer));
   }
 
@@ -231,13 +230,13 @@ export class MessageRouter {
 
   /** Merges a neighbour's copy of the room document and of the tabs' records. */
   #mergeState(from: NodeId, message: Extract<ControlMessage, { type: 'hello' | 'sync' }>): void {
-    const { document, reachability, presence, records, roster } = this.#components;
+    const { document, reachability, presence, antiEntropy, roster } = this.#components;
     if (message.type === 'hello') presence.receiveDirect(from, message.tab, true);
     else
       for (const signed of message.tabs) {
         // Across groups, a record is only needed for its name.
         const isIntroduction = roster.getSigned(signed.origin) === undefined;
-        if (reachability.isInScope(from) || isIntroduction) records.receive(from, signed);
+        if (reachability.isInScope(from) || isIntroduction) antiEntropy.receiveRecord(from, signed);
       }
     if (message.document !== null) document.room.offer(from, message.document);
   }

@@ -10,14 +10,12 @@ import { RoomDocuments, type Witnesses } from './state/index.js';
 import {
   AntiEntropy,
   ControlPlane,
-  createGossipOverlayEnvironment,
   PeerClocks,
   Proposals,
   RoomLinks,
   RoomQuotas,
   RoomTopology,
   RoundTrips,
-  SignedRecords,
   Tunnels,
 } from './transport/index.js';
 
@@ -30,7 +28,7 @@ export type RoomComponents = Readonly<ReturnType<typeof createRoomComponents>>;
  */
 export function createRoomComponents(options: RoomOptions) {
   const { self, code, identity, admission, mesh, maxFullMeshSize, createTunnelMesh, createNode } = options;
-  const { scheduler, verify, isHidden } = options.page;
+  const { scheduler, verify, isHidden, random } = options.page;
   const changed = new Listeners<[]>();
   const flashed = new Listeners<[node: NodeId, serial: number]>();
 
@@ -46,10 +44,9 @@ export function createRoomComponents(options: RoomOptions) {
   const saver = new RoomSaver({ ...options, document, admitted, presence });
 
   // Communication with other tabs.
-  const controlPlane = new ControlPlane({ ...base, ...createGossipOverlayEnvironment(options) });
+  const controlPlane = new ControlPlane({ ...base, random, loadGossip: options.loadGossip });
   const services = { ...base, presence, controlPlane };
-  const records = new SignedRecords(services);
-  const antiEntropy = new AntiEntropy({ ...services, records });
+  const antiEntropy = new AntiEntropy(services);
   const trace = new TraceExchange({ ...services, room: code, verify, isHidden });
   const nodes = new NodeMonitor({ ...services, trace, page: options.page });
   const isOverdue = (node: NodeId): boolean => trace.isSummaryOverdue(node);
@@ -79,8 +76,7 @@ export function createRoomComponents(options: RoomOptions) {
   admission.onChange(() => presence.forgetRevoked(admission.policy.removed));
   controlPlane.overlay.onRequestedPeersChange(() => links.updateSoon());
   controlPlane.onTraceFrame((from, frame) => trace.receive(from, frame));
-  controlPlane.onDataFrame((from, frame, isBulk) => dataPlane.receive(from, frame, isBulk));
-  tunnels.onDataFrame((from, frame, isBulk) => dataPlane.receive(from, frame, isBulk));
+  controlPlane.dataFrames.add((from, frame, isBulk) => dataPlane.receive(from, frame, isBulk));
   dataPlane.onChangeRequest((change, done) => commands.change(change, done));
   commands.executeByzantine = (by, command, done) => byzantine.execute(by, command, done);
   commands.executeAnswer = (from, answer, done) => answers.receiveAnswer(from, answer, done);
@@ -94,7 +90,6 @@ export function createRoomComponents(options: RoomOptions) {
     admitted,
     saver,
     ...transport,
-    records,
     antiEntropy,
     groupSync,
     clocks,

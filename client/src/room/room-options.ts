@@ -11,7 +11,7 @@ import type { NodeHandle, NodeListener } from '../node/index.js';
 import type { Admission, StoredMembers, StoredTab } from './members/index.js';
 import type { ChangeLoader, DoneCallback, RoomDocumentVersion, Signer } from './state/index.js';
 import type { PersistedRoomState } from './stored-state.js';
-import type { OverlayLoader } from './transport/index.js';
+import type { GossipLoader } from './transport/index.js';
 
 /**
  * The page environment that a room depends on, in a browser or a simulation. Asynchronous operations use
@@ -62,7 +62,7 @@ export type RoomOptions = Pick<PersistedRoomState, 'byzantine' | 'answers' | 'gr
   readonly admitted: StoredMembers;
   readonly mesh: Mesh;
   readonly createTunnelMesh: TunnelMeshFactory;
-  readonly loadOverlay: OverlayLoader;
+  readonly loadGossip: GossipLoader;
   readonly loadChanges: ChangeLoader;
   /** The verified document version that this tab loaded from disk, if any. */
   readonly version: RoomDocumentVersion | null;

@@ -393,8 +393,7 @@ export class Room {
     const { isFlooding } = this.#components.document;
     // A new tab's first version is news only to neighbours that joined at the same time.
     const mayBroadcast = !isFlooding && (this.#hasDocument || !this.reachability.isLargeRoom);
-    if (mayBroadcast && controlPlane.broadcaster.broadcast({ type: 'document', document: version.signed }))
-      return;
+    if (mayBroadcast && controlPlane.broadcast({ type: 'document', document: version.signed })) return;
     for (const peer of this.reachability.peers) this.sendVersion(peer, version);
   }
 

@@ -285,8 +285,8 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/transport/links/room-links',
-        find: 'const cancel = this.#context.scheduler.after(timeoutMs,',
-        replace: 'const cancel = this.#context.scheduler.after(Number.MAX_SAFE_INTEGER,',
+        find: 'const cancel = scheduler.after(timeoutMs,',
+        replace: 'const cancel = scheduler.after(Number.MAX_SAFE_INTEGER,',
       },
     ],
     maxSeeds: 2000,

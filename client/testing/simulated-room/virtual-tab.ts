@@ -28,7 +28,7 @@ import {
 import type { SpareLaunch } from '../../src/room/room-options.js';
 import { signFirstDocumentVersion } from '../../src/room/state/document/sign-document.js';
 import { ChangeAuthor } from '../../src/room/state/replication/change-author.js';
-import { RoomGossipOverlay } from '../../src/room/transport/control-plane/room-overlay.js';
+import { GossipProcess } from '../../src/room/transport/control-plane/gossip-process.js';
 import { issueTicket, signTicket } from '../../src/room/upkeep/issue-ticket.js';
 import { createFakeSignature } from '../net/virtual-identity.js';
 import type { VirtualConnection } from '../net/virtual-network.js';
@@ -464,7 +464,7 @@ export class VirtualTab {
       page,
       admission: ports.admission,
       mesh,
-      loadOverlay: (done) => done(RoomGossipOverlay),
+      loadGossip: (done) => done(GossipProcess),
       loadChanges: (done) => done(ChangeAuthor),
       createTunnelMesh: (options, done) => scheduler.soon(() => done(ports.createRelayMesh(events, options))),
       version: this.#version,

@@ -61,9 +61,9 @@ function createNodeHandle(
   });
 }
 
-const loadOverlay: RoomOptions['loadOverlay'] = (done) => {
-  import('../../room/transport/control-plane/room-overlay.js').then(
-    ({ RoomGossipOverlay }) => done(RoomGossipOverlay),
+const loadGossip: RoomOptions['loadGossip'] = (done) => {
+  import('../../room/transport/control-plane/gossip-process.js').then(
+    ({ GossipProcess }) => done(GossipProcess),
     (error: unknown) => console.warn('The gossip code failed to load. Reload this tab.', error),
   );
 };
@@ -96,7 +96,7 @@ export function createBrowserRoom(
     browser: describeBrowser(navigator.userAgent),
     page: browserPageEnvironment,
     mesh: createWebRtcMeshWithRelayFallback(signaling, meshIdentity, ports),
-    loadOverlay,
+    loadGossip,
     loadChanges,
     createTunnelMesh: (tunnel, done) => loadRelayMesh({ ...ports, ...tunnel, identity: meshIdentity }, done),
     version,

@@ -41,7 +41,7 @@ async function warmUp(left: AbortSignal): Promise<void> {
     import('../run-screens.js'),
     import('../../ui/qr-drawing.js'),
     preloadNextLanguage(),
-    import('../../room/transport/control-plane/room-overlay.js'),
+    import('../../room/transport/control-plane/gossip-process.js'),
   ]);
   cacheWorkerScripts();
 }

@@ -27,7 +27,6 @@ export {
   fromGossip,
   isLaterBroadcast,
   maxBroadcastBytes,
-  maxQueuedBroadcasts,
   type SignedBroadcast,
   SignedBroadcastSchema,
   toGossip,

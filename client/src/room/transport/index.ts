@@ -1,6 +1,5 @@
-export { AntiEntropy, SignedRecords } from './control-plane/anti-entropy.js';
+export { AntiEntropy } from './control-plane/anti-entropy.js';
 export { ControlPlane, type RoomServices } from './control-plane/control-plane.js';
-export { createGossipOverlayEnvironment, type OverlayLoader } from './control-plane/lazy-overlay.js';
 export {
   type ControlMessage,
   controlPlaneVersion,
@@ -20,6 +19,7 @@ export {
   runsInClusterTime,
   type SpareCommand,
 } from './control-plane/remote-command.js';
+export type { GossipLoader } from './control-plane/room-overlay.js';
 export { RoomQuotas } from './control-plane/room-quotas.js';
 export { RoomLinks } from './links/room-links.js';
 export { RoomTopology } from './links/room-topology.js';

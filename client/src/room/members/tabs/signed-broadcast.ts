@@ -6,9 +6,6 @@ import * as v from 'valibot';
 /** Maximum payload size of one room broadcast, in bytes. */
 export const maxBroadcastBytes = 64 * 1024;
 
-/** Maximum number of broadcasts queued while there is no neighbour. The oldest is dropped first. */
-export const maxQueuedBroadcasts = 64;
-
 /** Copies the bytes, because a view would keep the whole received frame in memory. */
 export const CopiedBytesSchema = v.pipe(
   v.instance(Uint8Array),

@@ -8,6 +8,7 @@ import {
   signChange,
   testRoomCode,
 } from '../../../../testing/room/fixtures.js';
+import { stub } from '../../../../testing/room/stub.js';
 import type { SignedBroadcast } from '../../members/tabs/signed-broadcast.js';
 import {
   compareDocumentVersions,
@@ -22,6 +23,7 @@ function tab(name: string, stamp: number): SignedBroadcast {
   return signBroadcast(testRoomCode, record.publicKey, { type: 'tab', tab: record }, { origin: record.id });
 }
 
+const broadcaster = { onSignedRecord: () => () => undefined };
 const host = createSigner();
 const first = openTestRoom(host);
 const second = signChange(first, host, { kind: 'speed', speed: 0.5 });
@@ -37,19 +39,22 @@ function pair(
   const sides = [0, 1].map((side) => {
     const roster = new Map(tabs[side]?.map((record) => [record.origin, record]));
     const state = { version: versions[side] ?? null };
-    const entropy: AntiEntropy = new AntiEntropy({
-      document: state,
-      reachability: { peers: new Set([`${1 - side}`]), isLargeRoom: isLarge },
-      presence: { sharedRecords: () => [...roster.values()] },
-      records: { collect: (ids, done) => done(ids.flatMap((id) => roster.get(id) ?? [])) },
-      controlPlane: {
-        send: (to, message) => {
-          sent.push(message.type);
-          sides[Number(to)]?.take(`${side}`, message);
-          return 'sent';
+    const entropy: AntiEntropy = new AntiEntropy(
+      stub({
+        document: state,
+        reachability: { peers: new Set([`${1 - side}`]), isLargeRoom: isLarge },
+        presence: { sharedRecords: () => [...roster.values()] },
+        roster: { getSigned: (id) => ({ signed: roster.get(id) ?? expect.unreachable(), isVerified: true }) },
+        controlPlane: {
+          broadcaster,
+          send: (to, message) => {
+            sent.push(message.type);
+            sides[Number(to)]?.take(`${side}`, message);
+            return 'sent';
+          },
         },
-      },
-    });
+      }),
+    );
     const take = (from: NodeId, message: ControlMessage): void => {
       if (message.type === 'digest') return entropy.compare(from, message);
       if (message.type !== 'sync') throw new Error(`unexpected message ${message.type}`);
@@ -97,18 +102,20 @@ test("a tab with no state receives its neighbour's, after which the two exchange
 test('a tab sends its state hash to each neighbour in turn, and sends nothing if it has no neighbour', () => {
   const asked: NodeId[] = [];
   const peers = new Set<NodeId>();
-  const entropy = new AntiEntropy({
-    document: { version: null },
-    reachability: { peers, isLargeRoom: false },
-    presence: { sharedRecords: () => [] },
-    records: { collect: (_, done) => done([]) },
-    controlPlane: {
-      send: (to) => {
-        asked.push(to);
-        return 'sent';
+  const entropy = new AntiEntropy(
+    stub({
+      document: { version: null },
+      reachability: { peers, isLargeRoom: false },
+      presence: { sharedRecords: () => [] },
+      controlPlane: {
+        broadcaster,
+        send: (to) => {
+          asked.push(to);
+          return 'sent';
+        },
       },
-    },
-  });
+    }),
+  );
   entropy.sendDigest();
   for (const peer of ['x', 'y', 'z']) peers.add(peer);
   for (let turn = 0; turn < 3; turn += 1) entropy.sendDigest();

@@ -1,33 +1,23 @@
 import type { NodeId } from '@quorate/protocols/core';
-import type {
-  Reachability,
-  SignedBroadcast,
-  SignedCopy,
-  TabPresenceTracker,
-  TabRecord,
-} from '../../members/index.js';
-import { hashText, type RoomDocuments } from '../../state/index.js';
-import type { ControlPlane, RoomServices } from './control-plane.js';
+import type { SignedBroadcast, SignedCopy, TabRecord } from '../../members/index.js';
+import { hashText } from '../../state/index.js';
+import type { RoomServices } from './control-plane.js';
 import { type ControlMessage, ControlMessageError, maxBuckets } from './messages.js';
-
-export type AntiEntropyDependencies = {
-  readonly document: Pick<RoomDocuments, 'version'>;
-  readonly reachability: Pick<Reachability, 'peers' | 'isLargeRoom'>;
-  readonly presence: Pick<TabPresenceTracker, 'sharedRecords'>;
-  readonly records: Pick<SignedRecords, 'collect'>;
-  readonly controlPlane: Pick<ControlPlane, 'send'>;
-};
 
 /**
  * Repairs missed broadcasts. It periodically compares this tab's copy of the shared room state with a
- * neighbour's, and exchanges the state if the copies differ.
+ * neighbour's, and exchanges the state if the copies differ. A record from its own tab is verified only when it
+ * has to be passed on, which a full mesh rarely needs.
  */
 export class AntiEntropy {
-  readonly #context: AntiEntropyDependencies;
+  readonly #context: RoomServices;
   #turn = 0;
 
-  constructor(context: AntiEntropyDependencies) {
+  constructor(context: RoomServices) {
     this.#context = context;
+    context.controlPlane.broadcaster.onSignedRecord((record, signed) =>
+      context.presence.receiveVerified(record, signed),
+    );
   }
 
   sendDigest(): void {
@@ -49,25 +39,19 @@ export class AntiEntropy {
 
   /** Sends this tab's document, and its tab records in the selected buckets, to a neighbour. */
   sendState(to: NodeId, wantsReply: boolean, buckets = [true]): void {
-    const { document, presence, records, controlPlane } = this.#context;
+    const { document, presence, controlPlane } = this.#context;
     const ids = presence.sharedRecords(to).map(({ origin }) => origin);
-    records.collect(
-      ids.filter((id) => buckets[hashText(id) % buckets.length]),
-      (tabs) =>
-        controlPlane.send(to, {
-          type: 'sync',
-          document: document.version?.signed ?? null,
-          tabs,
-          wantsReply,
-          buckets,
-        }),
-    );
+    const selected = ids.filter((id) => buckets[hashText(id) % buckets.length]);
+    this.#collect(selected, (tabs) => {
+      const signed = document.version?.signed ?? null;
+      controlPlane.send(to, { type: 'sync', document: signed, tabs, wantsReply, buckets });
+    });
   }
 
   /** Sends the signed records of these tabs to a neighbour. */
   sendRecords(to: NodeId, ids: readonly NodeId[]): void {
-    const { records, controlPlane } = this.#context;
-    records.collect(ids, (tabs) => {
+    const { controlPlane } = this.#context;
+    this.#collect(ids, (tabs) => {
       if (tabs.length > 0) controlPlane.send(to, { type: 'sync', document: null, tabs, wantsReply: false });
     });
   }
@@ -81,24 +65,9 @@ export class AntiEntropy {
     }
     return { document: version === null ? 0 : hashText(version.digest), tabs };
   }
-}
-
-/**
- * Verifies the signed records that anti-entropy exchanges. A record from its own tab is verified only when it has
- * to be passed on, which a full mesh rarely needs.
- */
-export class SignedRecords {
-  readonly #context: RoomServices;
-
-  constructor(context: RoomServices) {
-    this.#context = context;
-    context.controlPlane.broadcaster.onSignedRecord((record, signed) =>
-      context.presence.receiveVerified(record, signed),
-    );
-  }
 
   /** Handles a record in a neighbour's `sync` message. */
-  receive(from: NodeId, signed: SignedBroadcast): void {
+  receiveRecord(from: NodeId, signed: SignedBroadcast): void {
     const { roster, presence, controlPlane } = this.#context;
     const isNeeded = (): boolean => signed.stamp > (roster.getSigned(signed.origin)?.signed.stamp ?? -1);
     if (!isNeeded()) return;
@@ -113,7 +82,7 @@ export class SignedRecords {
   }
 
   /** Calls `done` with the verified records of these tabs. Passing on a forged one would get this tab blamed. */
-  collect(tabs: readonly NodeId[], done: (records: SignedBroadcast[]) => void): void {
+  #collect(tabs: readonly NodeId[], done: (records: SignedBroadcast[]) => void): void {
     const copies = tabs.flatMap((id) => this.#context.roster.getSigned(id) ?? []);
     let remaining = copies.length + 1;
     const countDown = (): void => {
@@ -141,9 +110,9 @@ export class SignedRecords {
   }
 
   #decode(from: NodeId, signed: SignedBroadcast): TabRecord | null {
-    const { controlPlane, scheduler } = this.#context;
+    const { controlPlane } = this.#context;
     try {
-      const message = controlPlane.broadcaster.decoder.decodeSigned(from, signed, scheduler.now());
+      const message = controlPlane.broadcaster.verifier.decodeSigned(from, signed);
       if (message.type === 'tab') return message.tab;
       throw new ControlMessageError('malformed', `${message.type} is not a tab record`);
     } catch (error) {

@@ -4,9 +4,11 @@ import { describe, expect, test, vi } from 'vitest';
 import { createFakeIdentityProvider, createFakePublicKey } from '../../../../testing/net/virtual-identity.js';
 import { VirtualClock } from '../../../../testing/net/virtual-network.js';
 import { createGossipMessage, createTabRecord, signBroadcast } from '../../../../testing/room/fixtures.js';
+import { stub } from '../../../../testing/room/stub.js';
 import type { FrameLane, Mesh, MeshListener } from '../../../net/index.js';
 import { fromGossip } from '../../members/tabs/signed-broadcast.js';
 import { ControlPlane } from './control-plane.js';
+import { GossipProcess } from './gossip-process.js';
 import {
   type ControlMessage,
   controlPlaneVersion,
@@ -43,29 +45,30 @@ function createPlane(self = own, peer = other, isPartial = true) {
       return () => undefined;
     },
   };
-  const controlPlane = new ControlPlane({
-    loadOverlay: (done) => done(RoomGossipOverlay),
-    self,
-    mesh,
-    scheduler: clock,
-    quotas: new RoomQuotas(clock, { version: null }),
-    seed: 1,
-    incarnation: 1,
-    identity: createFakeIdentityProvider(self, (run) => run()),
-    roster: { get: (node) => createTabRecord(node), getSigned: () => undefined },
-    document: { version: null, isRemoved: (node) => removed.has(node) },
-    reachability: {
-      present: new Set(),
-      peers: new Set(),
-      isPartial,
-      isPresent: () => true,
-      recordLinkDown: () => undefined,
-      isInScope: () => true,
-      isInAudience: () => true,
-      slowdown: 1,
-    },
-  });
-  controlPlane.onMessage((_from, message) => received.push(message));
+  const controlPlane = new ControlPlane(
+    stub({
+      loadGossip: (done) => done(GossipProcess),
+      self,
+      mesh,
+      scheduler: clock,
+      quotas: new RoomQuotas(clock, { version: null }),
+      random: () => 0,
+      identity: createFakeIdentityProvider(self, (run) => run()),
+      roster: { get: (node) => createTabRecord(node), getSigned: () => undefined },
+      document: { version: null, isRemoved: (node) => removed.has(node) },
+      reachability: {
+        present: new Set(),
+        peers: new Set(),
+        isPartial,
+        isPresent: () => true,
+        recordLinkDown: () => undefined,
+        isInScope: () => true,
+        isInAudience: () => true,
+        slowdown: 1,
+      },
+    }),
+  );
+  controlPlane.messages.add((_from, message) => received.push(message));
   controlPlane.onTraceFrame((_from, frame) => traces.push(frame));
   controlPlane.onBadMessage((_from, refusal) => bad.push(refusal));
   controlPlane.onRefused((_by, refusal) => refused.push(refusal));

@@ -1,10 +1,9 @@
 import { concatBytes } from '@noble/hashes/utils.js';
 import { KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
 import { decodeValue, WireError } from '@quorate/protocols/encoding';
-import { type FrameLane, Listeners, type Mesh, type SendOutcome } from '../../../net/index.js';
+import { type FrameLane, Listeners, type SendOutcome } from '../../../net/index.js';
 import type { TabPresenceTracker, TabServices } from '../../members/index.js';
-import { type RoomDocuments, rejectionNoticeRateLimits } from '../../state/index.js';
-import type { GossipOverlayRoomServices, LazyOverlay } from './lazy-overlay.js';
+import { rejectionNoticeRateLimits } from '../../state/index.js';
 import {
   type ControlMessage,
   ControlMessageError,
@@ -15,7 +14,8 @@ import {
   type RoomBroadcast,
   readRejectionNotice,
 } from './messages.js';
-import { type BroadcastVerifierDependencies, RoomBroadcaster } from './room-broadcaster.js';
+import { RoomBroadcaster } from './room-broadcaster.js';
+import { type OverlayDependencies, RoomGossipOverlay } from './room-overlay.js';
 import type { RoomQuotas } from './room-quotas.js';
 
 /**
@@ -37,63 +37,58 @@ export type RoomServices = TabServices & {
   readonly controlPlane: ControlPlane;
 };
 
-export type ControlPlaneDependencies = GossipOverlayRoomServices &
-  Omit<BroadcastVerifierDependencies, 'onInvalid'> & {
-    readonly mesh: Pick<Mesh, 'send' | 'on'>;
-    readonly document: Pick<RoomDocuments, 'isRemoved'>;
-  };
+type Dependencies = OverlayDependencies & { readonly quotas: RoomQuotas };
 
 /**
  * Sends and receives a tab's messages over its links to other tabs. It carries both the room's control
  * messages and the nodes' protocol messages.
  */
 export class ControlPlane {
-  readonly #messageReceived = new Listeners<[from: NodeId, message: ControlMessage]>();
-  readonly #dataReceived = new Listeners<[from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean]>();
+  /** Emits the control messages from links and tunnels. A link or a signature has shown that `from` created each. */
+  readonly messages = new Listeners<[from: NodeId, message: ControlMessage]>();
+  /** Emits the nodes' frames from links and tunnels. */
+  readonly dataFrames = new Listeners<[from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean]>();
   readonly #traceReceived = new Listeners<[from: NodeId, frame: Uint8Array<ArrayBuffer>]>();
   readonly #linkChanged = new Listeners<[peer: NodeId, isUp: boolean, hasLeft: boolean]>();
   readonly #messageDropped = new Listeners<[from: NodeId, refusal: RejectionNotice]>();
   readonly #refusalReceived = new Listeners<[by: NodeId, refusal: RejectionNotice]>();
-  /** Subscribes to control messages. A link or a signature has shown that `from` created the message. */
-  readonly onMessage = this.#messageReceived.add;
-  readonly onDataFrame = this.#dataReceived.add;
   readonly onTraceFrame = this.#traceReceived.add;
   readonly onLinkChange = this.#linkChanged.add;
   /** Subscribes to the messages that this tab drops and notifies the sender of. Rate-limited per peer. */
   readonly onBadMessage = this.#messageDropped.add;
   /** Subscribes to peers' reports that they dropped a message from this tab. Rate-limited per peer. */
   readonly onRefused = this.#refusalReceived.add;
+  readonly overlay: RoomGossipOverlay;
   readonly broadcaster: RoomBroadcaster;
-  readonly #context: ControlPlaneDependencies;
-  /** The linked tabs that take no part in this tab's gossip, because they work in another group. */
-  readonly #outOfScope = new Set<NodeId>();
+  readonly #context: Dependencies;
   readonly #refusing = new KeyedTokenBuckets(rejectionNoticeRateLimits);
   readonly #refused = new KeyedTokenBuckets(rejectionNoticeRateLimits);
 
-  constructor(context: ControlPlaneDependencies) {
-    const { mesh, document, reachability } = context;
+  constructor(context: Dependencies) {
+    const { mesh, reachability } = context;
     this.#context = context;
+    this.overlay = new RoomGossipOverlay(context, (to, message) =>
+      this.send(to, { type: 'overlay', message }),
+    );
     this.broadcaster = new RoomBroadcaster({
       ...context,
-      send: (to, message) => this.send(to, { type: 'overlay', message }),
+      overlay: this.overlay,
       sendToPeers: (message, type) => this.#sendToPeers(message, type),
       onInvalid: (from, error) => this.refuseInvalid(from, error),
-      onBroadcast: (origin, update) => this.#messageReceived.emit(origin, update),
+      onBroadcast: (origin, update) => this.messages.emit(origin, update),
     });
     mesh.on({
       onUp: (peer) => {
         reachability.peers.add(peer);
         this.#linkChanged.emit(peer, true, false);
-        if (document.isRemoved(peer)) return;
-        if (!reachability.isInScope(peer)) return void this.#outOfScope.add(peer);
+        if (!this.#isInGossip(peer)) return;
         // Now that it is linked, the peer will ignore the gossiped copies of these.
         for (const { body: payload } of this.overlay.queued) this.send(peer, { type: 'broadcast', payload });
         this.overlay.peer(peer, true);
       },
       onDown: (peer, reason) => {
-        this.#context.reachability.recordLinkDown(peer, reason);
+        reachability.recordLinkDown(peer, reason);
         reachability.peers.delete(peer);
-        this.#outOfScope.delete(peer);
         this.overlay.peer(peer, false);
         this.#linkChanged.emit(peer, false, reason === 'left');
       },
@@ -104,19 +99,15 @@ export class ControlPlane {
     });
   }
 
-  get overlay(): LazyOverlay {
-    return this.broadcaster.overlay;
-  }
-
   /** Confines gossip to the tabs that are in scope. Call it when the groups may have changed. */
   followScope(): void {
-    const { reachability, document } = this.#context;
-    for (const peer of reachability.peers) {
-      const isInScope = reachability.isInScope(peer);
-      if (isInScope !== this.#outOfScope.has(peer) || document.isRemoved(peer)) continue;
-      this.#outOfScope[isInScope ? 'delete' : 'add'](peer);
-      this.overlay.peer(peer, isInScope);
-    }
+    for (const peer of this.#context.reachability.peers)
+      if (this.#isInGossip(peer) !== this.overlay.peers.has(peer))
+        this.overlay.peer(peer, this.#isInGossip(peer));
+  }
+
+  #isInGossip(peer: NodeId): boolean {
+    return this.#context.reachability.isInScope(peer) && !this.#context.document.isRemoved(peer);
   }
 
   /** Notifies a peer that one of its messages was dropped and reports that locally. Both are rate-limited. */
@@ -145,9 +136,9 @@ export class ControlPlane {
     return this.#context.mesh.send(to, 'control', encodeControlMessage(message));
   }
 
-  /** Broadcasts a message to every other tab in the room, over multiple hops if necessary. */
-  broadcast(message: RoomBroadcast): void {
-    this.broadcaster.broadcast(message);
+  /** Broadcasts a message to every other tab in the room. Returns false if it is too large. */
+  broadcast(message: RoomBroadcast): boolean {
+    return this.broadcaster.broadcast(message);
   }
 
   #sendToPeers(message: ControlMessage, type: RoomBroadcast['type']): void {
@@ -174,9 +165,9 @@ export class ControlPlane {
   }
 
   #onFrame(peer: NodeId, lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void {
-    if (lane === 'protocol') this.#dataReceived.emit(peer, frame, false);
+    if (lane === 'protocol') this.dataFrames.emit(peer, frame, false);
     else if (lane === 'control') this.#decode(peer, frame);
-    else if (frame[0] === dataFrameTag) this.#dataReceived.emit(peer, frame.slice(1), true);
+    else if (frame[0] === dataFrameTag) this.dataFrames.emit(peer, frame.slice(1), true);
     else this.#traceReceived.emit(peer, frame.slice(1));
   }
 
@@ -192,10 +183,9 @@ export class ControlPlane {
   }
 
   #dispatch(peer: NodeId, message: ControlMessage): void {
-    if (message.type !== 'overlay' && message.type !== 'broadcast')
-      return this.#messageReceived.emit(peer, message);
     if (message.type === 'broadcast') this.broadcaster.receiveDirect(peer, message.payload);
-    else if (!this.#outOfScope.has(peer)) this.broadcaster.receive(peer, message.message);
+    else if (message.type !== 'overlay') this.messages.emit(peer, message);
+    else if (this.overlay.peers.has(peer)) this.broadcaster.receive(peer, message.message);
   }
 }
 

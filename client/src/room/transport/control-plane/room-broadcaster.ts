@@ -1,14 +1,7 @@
 import { evictOldest, KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
-import type { GossipMessage, PlumtreeGossipMessage } from '@quorate/protocols/gossip';
+import type { PlumtreeGossipMessage } from '@quorate/protocols/gossip';
 import { deflate, inflate, readInflatedLength, traceCompressionDictionary } from '@quorate/runtime/wire';
-import {
-  FairTaskQueue,
-  Listeners,
-  type MeshIdentityProvider,
-  RelayVerifier,
-  type Scheduler,
-  type Verdict,
-} from '../../../net/index.js';
+import { FairTaskQueue, Listeners, RelayVerifier, type Verdict } from '../../../net/index.js';
 import {
   type BroadcastPosition,
   encodeBroadcastStatement,
@@ -16,13 +9,13 @@ import {
   isLaterBroadcast,
   maxBroadcastBytes,
   maxTabs,
-  type Roster,
   type SignedBroadcast,
   type TabRecord,
+  type TabServices,
   toGossip,
 } from '../../members/index.js';
-import { getRoomRole, type RoomDocuments } from '../../state/index.js';
-import { type GossipOverlayRoomServices, LazyOverlay } from './lazy-overlay.js';
+import { getRoomRole } from '../../state/index.js';
+import type { GossipProcess } from './gossip-process.js';
 import {
   type ControlMessage,
   ControlMessageError,
@@ -59,13 +52,15 @@ const neighbourLimits = {
   bytesPerSecond: 1024 * 1024,
 } as const;
 
-export type RoomBroadcasterDependencies = GossipOverlayRoomServices &
-  BroadcastVerifierDependencies & {
-    readonly send: (to: NodeId, message: GossipMessage) => void;
-    /** Sends a message to every linked tab that may receive this type of broadcast. */
-    readonly sendToPeers: (message: ControlMessage, type: RoomBroadcast['type']) => void;
-    readonly onBroadcast: (origin: NodeId, update: RoomBroadcast) => void;
-  };
+type Dependencies = TabServices & {
+  readonly quotas: RoomQuotas;
+  readonly overlay: RoomGossipOverlay;
+  /** Sends a message to every linked tab that may receive this type of broadcast. */
+  readonly sendToPeers: (message: ControlMessage, type: RoomBroadcast['type']) => void;
+  readonly onBroadcast: (origin: NodeId, update: RoomBroadcast) => void;
+  /** Called when a message that a neighbour sent or relayed is dropped. */
+  readonly onInvalid: (from: NodeId, error: unknown) => void;
+};
 
 /**
  * Broadcasts messages to every tab in the room. Linked tabs receive an unsigned copy at once, because the link
@@ -73,13 +68,11 @@ export type RoomBroadcasterDependencies = GossipOverlayRoomServices &
  * marks it as received, so a forgery suppresses nothing and is blamed on the neighbour that sent it.
  */
 export class RoomBroadcaster {
-  readonly overlay: LazyOverlay;
-  readonly decoder = new BroadcastDecoder();
   readonly verifier: BroadcastVerifier;
   readonly #recordSigned = new Listeners<[record: TabRecord, signed: SignedBroadcast]>();
   /** Subscribes to the records that this tab has signed, or has received by gossip and verified. */
   readonly onSignedRecord = this.#recordSigned.add;
-  readonly #context: RoomBroadcasterDependencies;
+  readonly #context: Dependencies;
   readonly #signing = new FairTaskQueue(maxUnsignedBroadcasts);
   /** The latest verified broadcast on each topic. */
   readonly #latest = new Map<string, BroadcastPosition>();
@@ -88,9 +81,8 @@ export class RoomBroadcaster {
   #stamp: number | undefined;
   #sequence = 0;
 
-  constructor(context: RoomBroadcasterDependencies) {
+  constructor(context: Dependencies) {
     this.#context = context;
-    this.overlay = new LazyOverlay(context);
     this.verifier = new BroadcastVerifier(context);
   }
 
@@ -102,7 +94,7 @@ export class RoomBroadcaster {
       console.warn(`A room broadcast of ${body.length} bytes is too large to send.`);
       return false;
     }
-    const { sendToPeers, reachability } = this.#context;
+    const { sendToPeers, reachability, overlay } = this.#context;
     sendToPeers({ type: 'broadcast', payload: body }, update.type);
     // Without any link, the overlay queues the broadcast for the first neighbour.
     const needsGossip = (): boolean => reachability.peers.size === 0 || reachability.isPartial;
@@ -110,11 +102,11 @@ export class RoomBroadcaster {
       this.#stamp = update.tab.stamp;
       this.#sign(body, (signed) => {
         this.#recordSigned.emit(update.tab, signed);
-        if (needsGossip()) this.overlay.broadcast(signed);
+        if (needsGossip()) overlay.broadcast(signed);
         // Even in a full mesh, the neighbours must be able to pass the record on after this tab has closed.
         else sendToPeers({ type: 'sync', document: null, tabs: [signed], wantsReply: false }, 'tab');
       });
-    } else if (needsGossip()) this.#sign(body, (signed) => this.overlay.broadcast(signed));
+    } else if (needsGossip()) this.#sign(body, (signed) => overlay.broadcast(signed));
     return true;
   }
 
@@ -129,36 +121,41 @@ export class RoomBroadcaster {
 
   /** Handles a gossip message from a neighbour. */
   receive(from: NodeId, body: unknown): void {
-    this.overlay.whenLoaded((overlay) => this.#receive(overlay, from, body));
-  }
-
-  #receive(overlay: RoomGossipOverlay, from: NodeId, body: unknown): void {
-    try {
-      const message = overlay.parse(body);
-      // The room has its own anti-entropy and never requests repairs, whose payloads would be forwarded
-      // unverified.
-      if (message.type === 'repair') throw new ControlMessageError('malformed', 'unsolicited repair message');
-      if (message.type === 'gossip' && !overlay.has(message)) this.#receiveGossip(overlay, from, message);
-      else overlay.receive(from, message);
-    } catch (error) {
-      this.#context.onInvalid(from, error);
-    }
+    const { overlay, onInvalid } = this.#context;
+    overlay.whenLoaded((process) => {
+      try {
+        const message = process.parse(body);
+        // The room has its own anti-entropy and never requests repairs, whose payloads would be forwarded unverified.
+        if (message.type === 'repair')
+          throw new ControlMessageError('malformed', 'unsolicited repair message');
+        if (message.type === 'gossip' && !process.has(message)) this.#receiveGossip(process, from, message);
+        else overlay.receive(from, message);
+      } catch (error) {
+        onInvalid(from, error);
+      }
+    });
   }
 
   /** Handles a broadcast that arrived directly from its origin. */
   receiveDirect(from: NodeId, payload: Uint8Array): void {
     try {
-      this.#context.onBroadcast(from, this.decoder.decode(from, payload, this.#context.scheduler.now()));
+      this.#context.onBroadcast(from, this.verifier.decode(from, payload));
     } catch (error) {
       this.#context.onInvalid(from, error);
     }
   }
 
   #sign(body: Uint8Array<ArrayBuffer>, done: (signed: SignedBroadcast) => void): void {
-    const { self: origin, incarnation: originIncarnation, identity, roster } = this.#context;
+    const { self: origin, overlay, identity, roster } = this.#context;
     this.#sequence += 1;
     const stamp = this.#stamp ?? roster.get(origin)?.stamp ?? 0;
-    const broadcast = { origin, originIncarnation, sequence: this.#sequence, stamp, body };
+    const broadcast = {
+      origin,
+      originIncarnation: overlay.incarnation,
+      sequence: this.#sequence,
+      stamp,
+      body,
+    };
     this.#signing.add((ended) =>
       identity.sign(encodeBroadcastStatement(identity.room, broadcast), (signature) => {
         if (signature !== null) done({ ...broadcast, signature: signature.slice() });
@@ -167,11 +164,11 @@ export class RoomBroadcaster {
     );
   }
 
-  #receiveGossip(overlay: RoomGossipOverlay, from: NodeId, gossip: PlumtreeGossipMessage): void {
+  #receiveGossip(process: GossipProcess, from: NodeId, gossip: PlumtreeGossipMessage): void {
     const signed = fromGossip(gossip.message);
     if (signed.origin === this.#context.self) return;
     if (signed.body.length > maxBodyBytes) throw new RangeError('the broadcast is too large');
-    const update = this.decoder.decodeSigned(from, signed, this.#context.scheduler.now());
+    const update = this.verifier.decodeSigned(from, signed);
     const topic = getTopic(signed.origin, update);
     // An unverified broadcast may supersede only those from the same neighbour, who could withhold them anyway.
     const slot = `${from} ${topic}`;
@@ -179,14 +176,14 @@ export class RoomBroadcaster {
     const isLatest = (): boolean =>
       topic === null ||
       (this.#queued.get(slot) === signed && isLaterBroadcast(signed, this.#latest.get(topic)));
-    const isNeeded = (): boolean => !overlay.has(gossip) && isLatest() && !this.#isFromEarlierPage(signed);
+    const isNeeded = (): boolean => !process.has(gossip) && isLatest() && !this.#isFromEarlierPage(signed);
     const record = update.type === 'tab' ? update.tab : undefined;
     const lane = update.type === 'document' ? 'document' : 'gossip';
     this.verifier.verify({ from, lane, signed, record, isNeeded }, (verdict) => {
       if (this.#queued.get(slot) === signed) this.#queued.delete(slot);
       // Plumtree also needs the duplicates, to prune its tree.
-      if (verdict === 'valid' || overlay.has(gossip))
-        overlay.receive(from, { ...gossip, message: toGossip(signed) });
+      if (verdict === 'valid' || process.has(gossip))
+        this.#context.overlay.receive(from, { ...gossip, message: toGossip(signed) });
       if (verdict !== 'valid') return;
       const { stamp, sequence } = signed;
       if (topic !== null) evictOldest(this.#latest.set(topic, { stamp, sequence }), maxTopics);
@@ -216,16 +213,6 @@ function getTopic(origin: NodeId, update: RoomBroadcast): string | null {
   return update.type === 'evidence' ? null : `${origin} ${update.type}`;
 }
 
-export type BroadcastVerifierDependencies = {
-  readonly identity: MeshIdentityProvider;
-  readonly scheduler: Pick<Scheduler, 'now'>;
-  readonly roster: Pick<Roster, 'get' | 'getSigned'>;
-  readonly document: Pick<RoomDocuments, 'version'>;
-  readonly quotas: RoomQuotas;
-  /** Called when a message that a neighbour sent or relayed is dropped. */
-  readonly onInvalid: (from: NodeId, error: unknown) => void;
-};
-
 type BroadcastCheck = {
   /** The neighbour that supplied the broadcast. */
   readonly from: NodeId;
@@ -238,16 +225,36 @@ type BroadcastCheck = {
   readonly isNeeded: () => boolean;
 };
 
-/** Verifies signed broadcasts one at a time, and serves the neighbours in turn. */
+/** Decodes other tabs' broadcasts. Verifies the signed ones one at a time, and serves the neighbours in turn. */
 class BroadcastVerifier {
-  readonly #context: BroadcastVerifierDependencies;
+  readonly #context: Dependencies;
   readonly #verifier: RelayVerifier;
   readonly #queue = new FairTaskQueue(maxQueuedChecks);
-  readonly #budgets = new KeyedTokenBuckets(originLimits);
+  readonly #originBudgets = new KeyedTokenBuckets(originLimits);
+  readonly #neighbourBudgets = new KeyedTokenBuckets(neighbourLimits);
 
-  constructor(context: BroadcastVerifierDependencies) {
+  constructor(context: Dependencies) {
     this.#context = context;
     this.#verifier = new RelayVerifier(context.identity, () => context.scheduler.now());
+  }
+
+  /** Throws if the broadcast is invalid, or the neighbour has exceeded its budget. */
+  decode(from: NodeId, body: Uint8Array): RoomBroadcast {
+    if (!this.#neighbourBudgets.tryConsume(from, this.#context.scheduler.now(), measureBroadcast(body)))
+      throw new ControlMessageError('too-often', 'too many broadcasts from one tab; wait a few seconds');
+    const message = decodeControlMessage(inflate(body, maxInflatedBytes, traceCompressionDictionary));
+    if (isRoomBroadcast(message)) return message;
+    throw new ControlMessageError('malformed', `${message.type} cannot be broadcast`);
+  }
+
+  /** Decodes a signed broadcast without verifying its signature. Throws as `decode` does. */
+  decodeSigned(from: NodeId, { origin, stamp, body }: SignedBroadcast): RoomBroadcast {
+    const message = this.decode(from, body);
+    if (message.type !== 'tab') return message;
+    if (body.length > maxRecordBytes.compressed || measureBroadcast(body) > maxRecordBytes.inflated)
+      throw new RangeError('the tab record is too large');
+    if (message.tab.id === origin && message.tab.stamp === stamp) return message;
+    throw new ControlMessageError('malformed', 'the record does not match its broadcast');
   }
 
   /** Calls `done` once, possibly synchronously. A broadcast that is not needed or exceeds a limit is `rejected`. */
@@ -284,7 +291,8 @@ class BroadcastVerifier {
   #isWithinLimits(from: NodeId, { origin, body }: SignedBroadcast): boolean {
     const { document, scheduler, quotas } = this.#context;
     if (getRoomRole(document.version, origin) !== 'student') return true;
-    if (this.#budgets.tryConsume(`${from} ${origin}`, scheduler.now(), measureBroadcast(body))) return true;
+    if (this.#originBudgets.tryConsume(`${from} ${origin}`, scheduler.now(), measureBroadcast(body)))
+      return true;
     // The signature has not been verified yet, so only the link can identify the origin.
     if (from === origin) quotas.exceeded.emit({ member: origin, quota: 'messages', isCertain: false });
     return false;
@@ -298,27 +306,4 @@ export function encodeBroadcast(message: RoomBroadcast): Uint8Array<ArrayBuffer>
 /** Returns the number of bytes for which an encoded broadcast counts in rate limits. */
 function measureBroadcast(body: Uint8Array): number {
   return Math.max(body.length, Math.min(maxInflatedBytes, readInflatedLength(body)));
-}
-
-/** Decodes and validates broadcasts within a budget for each neighbour. Its methods throw if either check fails. */
-class BroadcastDecoder {
-  readonly #budgets = new KeyedTokenBuckets(neighbourLimits);
-
-  decode(from: NodeId, body: Uint8Array, nowMs: number): RoomBroadcast {
-    if (!this.#budgets.tryConsume(from, nowMs, measureBroadcast(body)))
-      throw new ControlMessageError('too-often', 'too many broadcasts from one tab; wait a few seconds');
-    const message = decodeControlMessage(inflate(body, maxInflatedBytes, traceCompressionDictionary));
-    if (isRoomBroadcast(message)) return message;
-    throw new ControlMessageError('malformed', `${message.type} cannot be broadcast`);
-  }
-
-  /** Decodes a signed broadcast without verifying its signature. */
-  decodeSigned(from: NodeId, { origin, stamp, body }: SignedBroadcast, nowMs: number): RoomBroadcast {
-    const message = this.decode(from, body, nowMs);
-    if (message.type !== 'tab') return message;
-    if (body.length > maxRecordBytes.compressed || measureBroadcast(body) > maxRecordBytes.inflated)
-      throw new RangeError('the tab record is too large');
-    if (message.tab.id === origin && message.tab.stamp === stamp) return message;
-    throw new ControlMessageError('malformed', 'the record does not match its broadcast');
-  }
 }

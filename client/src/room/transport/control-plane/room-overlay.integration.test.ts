@@ -3,11 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { createMeshHarness, type VirtualPage } from '../../../../testing/net/mesh-harness.js';
 import { createFakeIdentityProvider } from '../../../../testing/net/virtual-identity.js';
 import { createTabRecord } from '../../../../testing/room/fixtures.js';
+import { stub } from '../../../../testing/room/stub.js';
 import { maxFullMeshSize, minLinksPerTab, Reachability } from '../../members/tabs/reachability.js';
 import { RoomLinks } from '../links/room-links.js';
 import { RoomTopology } from '../links/room-topology.js';
 import { ControlPlane } from './control-plane.js';
-import { RoomGossipOverlay } from './room-overlay.js';
+import { GossipProcess } from './gossip-process.js';
 import { RoomQuotas } from './room-quotas.js';
 
 const idOf = (i: number): NodeId => `tab${i}`.padEnd(26, 'a');
@@ -63,23 +64,31 @@ function createRoom(fullMax = maxFullMeshSize) {
         throw new Error(`${id} is searching for peers in an endless loop`);
       return isPresent(node);
     };
-    const plane = new ControlPlane({
-      // Some tabs have links before their gossip code has loaded.
-      loadOverlay: (done) => void world.clock.after((tabs.size % 3) * 700, () => done(RoomGossipOverlay)),
-      ...base,
-      quotas: new RoomQuotas(world.clock, { version: null }),
-      reachability,
-      seed: tabs.size,
-      incarnation: tabs.size + 1,
-    });
-    const links = new RoomLinks({
-      ...base,
-      reachability,
-      isObserver: false,
-      topology: new RoomTopology(id, 'room', plane.overlay, fullMax),
-      tunnels: { want: () => undefined, release: () => undefined, peers: new Map(), hasFailed: () => false },
-    });
-    plane.onMessage((_from, message) => message.type === 'flash' && received.push(message.serial));
+    const plane = new ControlPlane(
+      stub({
+        // Some tabs have links before their gossip code has loaded.
+        loadGossip: (done) => void world.clock.after((tabs.size % 3) * 700, () => done(GossipProcess)),
+        ...base,
+        quotas: new RoomQuotas(world.clock, { version: null }),
+        reachability,
+        random: () => (tabs.size % 64) / 64,
+      }),
+    );
+    const links = new RoomLinks(
+      stub({
+        ...base,
+        reachability,
+        isObserver: false,
+        topology: new RoomTopology(id, 'room', plane.overlay, fullMax),
+        tunnels: {
+          want: () => undefined,
+          release: () => undefined,
+          peers: new Map(),
+          hasFailed: () => false,
+        },
+      }),
+    );
+    plane.messages.add((_from, message) => message.type === 'flash' && received.push(message.serial));
     plane.onLinkChange(() => links.update());
     plane.onBadMessage((from, { code, message }) => page.log.push(`bad ${from} ${code} ${message}`));
     plane.onRefused((by, { code }) => page.log.push(`refused ${by} ${code}`));

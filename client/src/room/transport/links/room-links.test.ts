@@ -2,6 +2,7 @@ import type { NodeId } from '@quorate/protocols/core';
 import type { Member } from '@quorate/runtime/wire';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../../../testing/net/virtual-network.js';
+import { stub } from '../../../../testing/room/stub.js';
 import { Reachability, unusedLinkLingerMs } from '../../members/tabs/reachability.js';
 import type { DoneCallback } from '../../state/done-callback.js';
 import { RoomLinks } from './room-links.js';
@@ -48,14 +49,16 @@ function roomLinks() {
   const reachability = new Reachability(base);
   const failedTunnels = new Set<NodeId>();
   const openTunnels = new Set<NodeId>();
-  const links = new RoomLinks({
-    ...base,
-    reachability,
-    isObserver: false,
-    scheduler: clock,
-    topology: new RoomTopology(self, 'room', overlay),
-    tunnels: { ...requests, peers: openTunnels, hasFailed: (peer) => failedTunnels.has(peer) },
-  });
+  const links = new RoomLinks(
+    stub({
+      ...base,
+      reachability,
+      isObserver: false,
+      scheduler: clock,
+      topology: new RoomTopology(self, 'room', overlay),
+      tunnels: { ...requests, peers: openTunnels, hasFailed: (peer) => failedTunnels.has(peer) },
+    }),
+  );
   const setMembers = (members: readonly Member[]): void => {
     reachability.setMembers(members);
     links.update();

@@ -1,14 +1,8 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { QuorateError } from '../../../api/error.js';
-import type { Mesh, Scheduler } from '../../../net/index.js';
-import { type Reachability, type Roster, unusedLinkLingerMs } from '../../members/index.js';
-import {
-  type DoneCallback,
-  listGroupNodes,
-  listSeatClaimants,
-  listSigners,
-  type RoomDocuments,
-} from '../../state/index.js';
+import type { Mesh } from '../../../net/index.js';
+import { type TabServices, unusedLinkLingerMs } from '../../members/index.js';
+import { type DoneCallback, listGroupNodes, listSeatClaimants, listSigners } from '../../state/index.js';
 import { maxFailures, type Tunnels, tunnelTiming } from '../tunnels/tunnels.js';
 import { ExtraLinkSelector, linkTimeoutMs, type RoomTopology } from './room-topology.js';
 
@@ -19,18 +13,14 @@ import { ExtraLinkSelector, linkTimeoutMs, type RoomTopology } from './room-topo
 const lingerLimit = { fromTabs: 20, links: 2 } as const;
 const minLingerMs = 250;
 
-export type RoomLinksDependencies = {
-  readonly self: NodeId;
+type Dependencies = TabServices & {
   /** True if this page has no node, as in the projector view. */
   readonly isObserver: boolean;
-  readonly scheduler: Pick<Scheduler, 'now' | 'after' | 'soon'>;
-  readonly mesh: Pick<Mesh, 'want' | 'release'>;
-  readonly document: Pick<RoomDocuments, 'version' | 'workingGroups' | 'groupOf'>;
-  readonly roster: Pick<Roster, 'linksOf'>;
-  readonly reachability: Reachability;
   readonly topology: RoomTopology;
-  readonly tunnels: Pick<Tunnels, 'want' | 'release' | 'peers' | 'hasFailed'>;
+  readonly tunnels: Tunnels;
 };
+
+type LinkWaiter = { readonly node: NodeId; readonly isReady: () => boolean; readonly settle: DoneCallback };
 
 /**
  * Decides which of the present tabs this tab connects to:
@@ -41,7 +31,7 @@ export type RoomLinksDependencies = {
  * - the servers of its run, if it is a server itself, is the host or a co-host, or is sending them requests.
  */
 export class RoomLinks {
-  readonly #context: RoomLinksDependencies;
+  readonly #context: Dependencies;
   readonly #overlay: LinkRequestSet;
   readonly #extra: LinkRequestSet;
   readonly #extraLinks = new ExtraLinkSelector();
@@ -54,17 +44,16 @@ export class RoomLinks {
   #leader: NodeId | null = null;
   #isReporting = false;
   #wereGroupsWorking = false;
-  /** Callbacks that are waiting for a link, by tab. */
-  readonly #waiting = new Map<NodeId, Map<DoneCallback, { readonly allowsTunnel: boolean }>>();
+  readonly #waiting = new Set<LinkWaiter>();
   #uses = 0;
   #isUpdateScheduled = false;
 
-  constructor(context: RoomLinksDependencies) {
+  constructor(context: Dependencies) {
     this.#context = context;
-    this.#overlay = new LinkRequestSet(context.mesh, 'room');
-    this.#extra = new LinkRequestSet(context.mesh, 'room/extra');
-    this.#servers = new LinkRequestSet(context.mesh, 'node/servers');
-    this.#clientLinks = new LinkRequestSet(context.tunnels, 'node/client');
+    this.#overlay = new LinkRequestSet(context, context.mesh, 'room');
+    this.#extra = new LinkRequestSet(context, context.mesh, 'room/extra');
+    this.#servers = new LinkRequestSet(context, context.mesh, 'node/servers');
+    this.#clientLinks = new LinkRequestSet(context, context.tunnels, 'node/client');
   }
 
   /**
@@ -100,9 +89,7 @@ export class RoomLinks {
     const areGroupsWorking = this.#context.document.workingGroups !== null;
     if (this.#wereGroupsWorking && !areGroupsWorking) topology.reunite(present);
     this.#wereGroupsWorking = areGroupsWorking;
-    const isUp = (peer: NodeId): boolean => linked.has(peer);
     const countOf = (node: NodeId): number => roster.linksOf(node).length;
-    const now = scheduler.now();
     const servers = new Set(this.#runServers.filter((node) => node !== self && present.has(node)));
     const none: ReadonlySet<NodeId> = new Set();
     const maxLingering = tabCount > lingerLimit.fromTabs ? lingerLimit.links : undefined;
@@ -112,11 +99,11 @@ export class RoomLinks {
       (node) => node !== self && reachability.isPresent(node),
     );
     const neighbours = new Set([...topology.neighbours(present, reachable), ...required]);
-    this.#overlay.set(neighbours, isUp, now, maxLingering);
-    this.#extra.set(this.#extraLinks.choose({ present, linked, countOf, nowMs: now }), isUp, now);
-    this.#servers.set(this.#needsServerLinks ? servers : none, isUp, now);
+    this.#overlay.set(neighbours, maxLingering);
+    this.#extra.set(this.#extraLinks.choose({ present, linked, countOf, nowMs: scheduler.now() }));
+    this.#servers.set(this.#needsServerLinks ? servers : none);
     this.#connectAsClient(this.#isClient && !this.#needsServerLinks ? servers : none);
-    this.#clientLinks.set(this.#clientServers, isUp, now);
+    this.#clientLinks.set(this.#clientServers);
   }
 
   /** Records the leader, to which a client connects first. */
@@ -170,7 +157,7 @@ export class RoomLinks {
     done: DoneCallback,
     allowsTunnel = false,
   ): void {
-    const { tunnels, reachability } = this.#context;
+    const { tunnels, reachability, scheduler } = this.#context;
     const mesh = allowsTunnel && !reachability.peers.has(node) ? tunnels : this.#context.mesh;
     this.#uses += 1;
     // Use a unique owner, so that the first command to finish does not release a link that others still need.
@@ -180,32 +167,29 @@ export class RoomLinks {
       mesh.release(node, owner);
       done(error);
     };
-    if (reachability.peers.has(node) || (allowsTunnel && tunnels.peers.has(node))) use(answered);
-    else this.#whenLinked(node, allowsTunnel, (error) => (error === null ? use(answered) : answered(error)));
+    const isReady = (): boolean => reachability.peers.has(node) || (allowsTunnel && tunnels.peers.has(node));
+    if (isReady()) return use(answered);
+    const settle: DoneCallback = (error) => {
+      cancel();
+      this.#waiting.delete(waiter);
+      if (error === null) use(answered);
+      else answered(error);
+    };
+    const waiter = { node, isReady, settle };
+    this.#waiting.add(waiter);
+    // A tunnel that keeps failing is replaced by a link, which then needs its own time to open.
+    const tunnelTries = allowsTunnel && reachability.isLargeRoom ? maxFailures : 0;
+    const timeoutMs = tunnelTries * tunnelTiming.maxBackoffMs + linkTimeoutMs;
+    const cancel = scheduler.after(timeoutMs, () =>
+      settle(
+        new QuorateError('unreachable', `Could not link to ${node}. If its tab is closed, open it again.`),
+      ),
+    );
   }
 
   /** Runs the callbacks that were waiting for the link or tunnel to `peer`. */
   linkUp(peer: NodeId): void {
-    for (const [go, { allowsTunnel }] of [...(this.#waiting.get(peer) ?? [])])
-      if (allowsTunnel || this.#context.reachability.peers.has(peer)) go(null);
-  }
-
-  #whenLinked(node: NodeId, allowsTunnel: boolean, done: DoneCallback): void {
-    const waiting = this.#waiting.get(node) ?? new Map<DoneCallback, { readonly allowsTunnel: boolean }>();
-    this.#waiting.set(node, waiting);
-    const go: DoneCallback = (error) => {
-      cancel();
-      waiting.delete(go);
-      if (waiting.size === 0) this.#waiting.delete(node);
-      done(error);
-    };
-    waiting.set(go, { allowsTunnel });
-    // A tunnel that keeps failing is replaced by a link, which then needs its own time to open.
-    const tunnelTries = allowsTunnel && this.#context.reachability.isLargeRoom ? maxFailures : 0;
-    const timeoutMs = tunnelTries * tunnelTiming.maxBackoffMs + linkTimeoutMs;
-    const cancel = this.#context.scheduler.after(timeoutMs, () =>
-      go(new QuorateError('unreachable', `Could not link to ${node}. If its tab is closed, open it again.`)),
-    );
+    for (const { node, isReady, settle } of this.#waiting) if (node === peer && isReady()) settle(null);
   }
 }
 
@@ -214,12 +198,14 @@ export class RoomLinks {
  * open for a while, until its replacements are up.
  */
 class LinkRequestSet {
+  readonly #context: TabServices;
   readonly #mesh: Pick<Mesh, 'want' | 'release'>;
   readonly #owner: string;
   /** For each held link, the time since which it has been unwanted, or null if it is still wanted. */
   readonly #held = new Map<NodeId, number | null>();
 
-  constructor(mesh: Pick<Mesh, 'want' | 'release'>, owner: string) {
+  constructor(context: TabServices, mesh: Pick<Mesh, 'want' | 'release'>, owner: string) {
+    this.#context = context;
     this.#mesh = mesh;
     this.#owner = owner;
   }
@@ -229,28 +215,19 @@ class LinkRequestSet {
    * and otherwise after a delay. If more than `maxLingering` links are waiting, the oldest are released
    * early.
    */
-  set(
-    requested: ReadonlySet<NodeId>,
-    isUp: (peer: NodeId) => boolean,
-    nowMs: number,
-    maxLingering = Number.POSITIVE_INFINITY,
-  ): void {
+  set(requested: ReadonlySet<NodeId>, maxLingering = Number.POSITIVE_INFINITY): void {
+    const [{ peers }, nowMs] = [this.#context.reachability, this.#context.scheduler.now()];
     for (const peer of requested) {
       if (!this.#held.has(peer)) this.#mesh.want(peer, this.#owner);
       this.#held.set(peer, null);
     }
     for (const [peer, sinceMs] of this.#held) {
       if (requested.has(peer)) continue;
-      if (!isUp(peer)) this.#release(peer);
+      if (!peers.has(peer)) this.#release(peer);
       else if (sinceMs === null) this.#held.set(peer, nowMs);
     }
-    this.#releaseExpired(isUp, nowMs, maxLingering);
-  }
-
-  #releaseExpired(isUp: (peer: NodeId) => boolean, nowMs: number, maxLingering: number): void {
-    const requested = [...this.#held].flatMap(([peer, sinceMs]) => (sinceMs === null ? [peer] : []));
     // Keep the old links until at least half of the wanted ones are up.
-    if (2 * requested.filter(isUp).length < requested.length) return;
+    if (2 * [...requested].filter((peer) => peers.has(peer)).length < requested.size) return;
     const lingering = [...this.#held].flatMap(([peer, sinceMs]) =>
       sinceMs === null ? [] : { peer, sinceMs },
     );

@@ -1,7 +1,7 @@
 import { compareIds, type NodeId } from '@quorate/protocols/core';
 import { maxFullMeshSize, minLinksPerTab } from '../../members/index.js';
 import { hashText } from '../../state/index.js';
-import type { LazyOverlay } from '../control-plane/lazy-overlay.js';
+import type { RoomGossipOverlay } from '../control-plane/room-overlay.js';
 
 /**
  * A room switches from gossip back to a full mesh only when it shrinks to this fraction of the maximum mesh
@@ -16,7 +16,7 @@ const extraLinkGraceMsPerTab = 1_000;
 const releaseExtraLinksAfterMs = 30_000;
 
 /** The part of the HyParView overlay that determines which links a tab needs. */
-type GossipOverlayView = Pick<LazyOverlay, 'requestedPeers' | 'isAlone' | 'lookFor' | 'invite'>;
+type GossipOverlayView = Pick<RoomGossipOverlay, 'requestedPeers' | 'isAlone' | 'lookFor' | 'invite'>;
 
 /**
  * Chooses which tabs this tab connects to, so that broadcasts reach the whole room. A small room is a full

@@ -11,7 +11,7 @@ export class RoundTrips {
   constructor(context: RoomServices) {
     const { controlPlane, reachability } = context;
     this.#context = context;
-    controlPlane.onMessage((from, message) => {
+    controlPlane.messages.add((from, message) => {
       if (message.type === 'requestRoundTrip' && reachability.isInAudience(from))
         controlPlane.send(from, { type: 'roundTrip', peer: message.peer, ms: this.#read(message.peer) });
     });
@@ -26,7 +26,7 @@ export class RoundTrips {
     const getOther = (end: NodeId): NodeId => (end === a ? b : a);
     let asked: NodeId | undefined;
     let cancel: () => void;
-    const unsubscribe = controlPlane.onMessage((from, message) => {
+    const unsubscribe = controlPlane.messages.add((from, message) => {
       if (message.type === 'roundTrip' && from === asked && message.peer === getOther(from))
         listener(message.ms);
     });

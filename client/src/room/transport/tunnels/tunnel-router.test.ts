@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest';
+import { stub } from '../../../../testing/room/stub.js';
 import { TunnelRouter } from './tunnel-router.js';
 
 const packet = new Uint8Array(16 * 1024);
@@ -6,18 +7,20 @@ const packet = new Uint8Array(16 * 1024);
 /** Creates a router whose neighbours `a` and `b` are both linked to `z`. */
 function createRouter(isLargeRoom = true) {
   const [send, refuse, onPacket] = [vi.fn(), vi.fn(), vi.fn()];
-  const router = new TunnelRouter({
-    self: 'self',
-    scheduler: { now: () => 0 },
-    controlPlane: { send, refuse },
-    neighbours: () => new Set(['a', 'b']),
-    document: { isRemoved: () => false },
-    roster: {
-      linksOf: (node) => (node === 'z' ? ['a', 'asleep', 'b'] : []),
-    },
-    reachability: { peers: new Set(), isPresent: () => true, isLargeRoom, isPartial: false },
-    onPacket,
-  });
+  const router = new TunnelRouter(
+    stub({
+      self: 'self',
+      scheduler: { now: () => 0 },
+      controlPlane: { send, refuse },
+      neighbours: () => new Set(['a', 'b']),
+      document: { isRemoved: () => false },
+      roster: {
+        linksOf: (node) => (node === 'z' ? ['a', 'asleep', 'b'] : []),
+      },
+      reachability: { peers: new Set(), isPresent: () => true, isLargeRoom, isPartial: false },
+      onPacket,
+    }),
+  );
   const receive = (from: string, ...route: string[]) =>
     router.receive(from, { type: 'tunnel', route, packet });
   return { router, receive, send, refuse, onPacket };

@@ -1,8 +1,6 @@
 import { evictOldest, KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
-import type { Scheduler } from '../../../net/index.js';
-import { findRoute, maxTabs, type Reachability, type Roster } from '../../members/index.js';
-import type { RoomDocuments } from '../../state/index.js';
-import type { ControlPlane } from '../control-plane/control-plane.js';
+import { findRoute, maxTabs } from '../../members/index.js';
+import type { RoomServices } from '../control-plane/control-plane.js';
 import { type ControlMessage, maxRouteLength } from '../control-plane/messages.js';
 
 /**
@@ -35,13 +33,7 @@ const forwardingShare = {
 
 type RoutedPacket = Extract<ControlMessage, { type: 'tunnel' }>;
 
-export type TunnelRouterDependencies = {
-  readonly self: NodeId;
-  readonly scheduler: Pick<Scheduler, 'now'>;
-  readonly document: Pick<RoomDocuments, 'isRemoved'>;
-  readonly roster: Pick<Roster, 'linksOf'>;
-  readonly reachability: Pick<Reachability, 'peers' | 'isPresent' | 'isLargeRoom' | 'isPartial'>;
-  readonly controlPlane: Pick<ControlPlane, 'send' | 'refuse'>;
+export type TunnelRouterDependencies = RoomServices & {
   /** Returns the linked tabs that are responding. */
   readonly neighbours: () => ReadonlySet<NodeId>;
   /**

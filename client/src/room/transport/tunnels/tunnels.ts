@@ -9,7 +9,6 @@ import {
   type TunnelMeshFactory,
 } from '../../../net/index.js';
 import { maxTabs, type TabRecord } from '../../members/index.js';
-
 import type { RoomServices } from '../control-plane/control-plane.js';
 import {
   type ControlMessage,
@@ -38,12 +37,11 @@ const asleepFailureWeight = 0.05;
 const failureMemoryMs = 60_000;
 const tunnelOwner = 'tunnel';
 
-export type TunnelsDependencies = RoomServices &
-  Omit<TunnelRouterDependencies, 'neighbours' | 'onPacket'> & {
-    readonly createTunnelMesh: TunnelMeshFactory;
-    /** Returns whether a server has stopped its periodic reports. */
-    readonly isOverdue: (server: NodeId) => boolean;
-  };
+type Dependencies = RoomServices & {
+  readonly createTunnelMesh: TunnelMeshFactory;
+  /** Returns whether a server has stopped its periodic reports. */
+  readonly isOverdue: (server: NodeId) => boolean;
+};
 
 /**
  * Manages this tab's tunnels: authenticated, encrypted connections whose packets are forwarded by other tabs.
@@ -54,15 +52,11 @@ export type TunnelsDependencies = RoomServices &
  * forwarder can therefore drop or delay frames, but cannot read, change, replay or forge them.
  */
 export class Tunnels {
-  readonly #messageReceived = new Listeners<[from: NodeId, message: ControlMessage]>();
-  readonly #dataReceived = new Listeners<[from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean]>();
   readonly #tunnelChanged = new Listeners<[peer: NodeId]>();
-  readonly onMessage = this.#messageReceived.add;
-  readonly onDataFrame = this.#dataReceived.add;
   /** Subscribes to possible changes of a peer's tunnel. */
   readonly onTunnelChange = this.#tunnelChanged.add;
   readonly router: TunnelRouter;
-  readonly #context: TunnelsDependencies;
+  readonly #context: Dependencies;
   /** The components that want a tunnel, by peer. */
   readonly #owners = new Map<NodeId, Set<string>>();
   /** The components that will want a tunnel when the link to a peer closes. */
@@ -78,7 +72,7 @@ export class Tunnels {
   #neighbours: ReadonlySet<NodeId> | null = null;
   #resendSignal: ((peer: NodeId) => void) | null = null;
 
-  constructor(context: TunnelsDependencies) {
+  constructor(context: Dependencies) {
     this.#context = context;
     this.router = new TunnelRouter({
       ...context,
@@ -222,7 +216,7 @@ export class Tunnels {
       onFrame: (peer, lane, frame) =>
         lane === 'control'
           ? this.#receive(peer, frame)
-          : this.#dataReceived.emit(peer, frame, lane === 'bulk'),
+          : this.#context.controlPlane.dataFrames.emit(peer, frame, lane === 'bulk'),
     });
     for (const peer of this.#owners.keys()) mesh.want(peer, tunnelOwner);
   }
@@ -239,7 +233,7 @@ export class Tunnels {
     } catch (error) {
       return reject(String(error));
     }
-    if (isTunnelCommand(message)) this.#messageReceived.emit(from, message);
+    if (isTunnelCommand(message)) this.#context.controlPlane.messages.emit(from, message);
     else reject('not allowed in a tunnel');
   }
 
