@@ -50,7 +50,7 @@ export class LiveCluster implements Cluster {
   }
 
   readNodeClocks(): ReadonlyMap<string, number> | undefined {
-    return this.#room.followed?.trace.readNodeClocks();
+    return this.#room.followed?.trace.store.readClocks();
   }
 
   readStatus(): ClusterStatus {

@@ -94,7 +94,7 @@ export class MessageRouter {
       commands.pending.linkLost(peer);
       this.#components.proposals.linkLost(peer);
       this.#components.document.forget(peer);
-      trace.linkLost(peer);
+      trace.fetcher.linkLost(peer);
       // The roster normally triggers this cleanup, but this peer never sent a record.
       if (presence.roster.get(peer) === undefined) trace.forget(peer);
       if (hasLeft) presence.markLeft(peer);
@@ -139,7 +139,7 @@ export class MessageRouter {
     const tab = roster.get(self);
     if (tab !== undefined) controlPlane.send(peer, { type: 'tab', tab });
     trace.greet(peer);
-    trace.repeatRequest(peer);
+    trace.fetcher.repeatRequest(peer);
   }
 
   #tunnelChanged(peer: NodeId): void {

@@ -131,7 +131,7 @@ export class RoomSignals {
     const faults = (room.runInView?.faults ?? []).map(({ id, fault }) => ({
       id,
       fault,
-      affectedCount: room.trace.faultCounts.total(id),
+      affectedCount: room.trace.countAffectedMessages(id),
     }));
     batch(() => {
       if (this.#hasChanged('status', status) || isRoomNew) this.status.value = status;

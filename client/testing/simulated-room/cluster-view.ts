@@ -16,7 +16,7 @@ export function observeViewState(tab: VirtualTab): () => ViewState {
     const nowMs = tab.room.page.wallMs();
     const { run, protocol } = tab.quorate.status();
     const runs = new Map(run === null || protocol === null ? [] : [[run, getProtocolView(protocol).trace]]);
-    const nodeClocks = tab.room.trace.readNodeClocks();
+    const nodeClocks = tab.room.trace.store.readClocks();
     for (const event of events)
       views = applyEventsToRunViews(runs, views, { events: [event], nowMs, nodeClocks, down: [] });
   };

@@ -101,7 +101,7 @@ export class DataPlane {
         !isUnusedSpare(document.version?.document ?? null, document.ownRun, peer),
     });
     this.nodeHandle = createNode?.(this.#listener()) ?? null;
-    if (this.nodeHandle !== null) trace.attachNode(this.nodeHandle);
+    trace.nodeHandle = this.nodeHandle;
     context.changed.add(() => {
       if (this.#mayBeOutdated !== context.groupSync.mayBeOutdated) this.#configureNode();
     });

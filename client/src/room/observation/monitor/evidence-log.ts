@@ -20,10 +20,6 @@ import type { SignatureVerifier } from '../../../net/index.js';
 import { maxEvidencePerMessage } from '../../transport/index.js';
 
 type EvidenceEvent = Extract<TraceEvent, { type: 'evidence' }>;
-/**
- * A piece of unverified evidence. `by` is the tab that sent it here, which may not be the node that found it.
- */
-type PendingEvidence = { readonly event: EvidenceEvent; readonly by: NodeId };
 
 /**
  * Maximum number of pieces of signed evidence kept against one node in one run. More would prove nothing
@@ -54,7 +50,11 @@ export type EvidenceLogDependencies = {
 export class EvidenceLog {
   readonly #context: EvidenceLogDependencies;
   readonly #contradictions = new UnsignedEquivocationDetector();
-  #waiting: readonly PendingEvidence[] = [];
+  /**
+   * The unverified evidence from each tab, which may not be the node that found it. The tabs take turns, so that a
+   * Byzantine node cannot displace or delay evidence against itself by flooding.
+   */
+  readonly #waiting = new Map<NodeId, readonly EvidenceEvent[]>();
   #entries: readonly EquivocationEvidence[] = [];
   #proofs: readonly EvidenceEvent[] = [];
   /** The proven Byzantine nodes of each run. They are remembered even after their entries are evicted. */
@@ -79,14 +79,13 @@ export class EvidenceLog {
    * Returns the nodes whose equivocation in this run has been proven by signatures that this tab verified.
    */
   provenByzantineNodes(run: RunId): ReadonlySet<NodeId> {
-    return this.#proved.get(run) ?? noNodes;
+    return this.#proved.get(run) ?? new Set();
   }
 
   addEvents(events: readonly TraceEvent[]): void {
-    for (const { claims, ...rest } of this.#contradictions.addEvents(
-      events.filter((event) => this.#isUnsignedClaim(event)),
-    ))
-      this.#add({ kind: 'unsigned', ...rest, claims, atMs: events.at(-1)?.wallMs ?? 0 });
+    const claims = events.filter((event) => this.#isUnsignedClaim(event));
+    for (const conflict of this.#contradictions.addEvents(claims))
+      this.#add({ kind: 'unsigned', ...conflict, atMs: events.at(-1)?.wallMs ?? 0 });
     this.addClaims(events);
   }
 
@@ -95,11 +94,10 @@ export class EvidenceLog {
    * found them.
    */
   addClaims(events: readonly TraceEvent[], by?: NodeId): void {
-    const claims = events.flatMap((event) =>
-      event.type === 'evidence' ? [{ event, by: by ?? event.node }] : [],
-    );
-    if (claims.length === 0 && this.#waiting.length === 0) return;
-    this.#waiting = newestOfEach([...this.#waiting, ...claims]);
+    for (const event of events.filter((each) => each.type === 'evidence')) {
+      const sender = by ?? event.node;
+      this.#waiting.set(sender, [...(this.#waiting.get(sender) ?? []), event].slice(-maxPendingClaims));
+    }
     if (!this.#isVerifying) this.#verifyNext();
   }
 
@@ -117,27 +115,22 @@ export class EvidenceLog {
    * run on the page's thread.
    */
   #verifyNext(): void {
-    const next = this.#next();
-    this.#isVerifying = next !== undefined;
-    if (next === undefined) return;
-    const [event, claimed] = next;
-    verifyClaim(claimed, this.#context.verify, (proved) => {
-      this.#onVerified(event, proved);
-      this.#verifyNext();
-    });
-  }
-
-  /** Removes and returns the first piece of queued evidence whose run is listed in the room document. */
-  #next(): readonly [EvidenceEvent, UnverifiedEvidence | null] | undefined {
-    this.#waiting = this.#waiting.filter(({ event }) => !this.#isKnown(event));
-    for (const claim of this.#waiting) {
-      const { event } = claim;
-      const run = this.#context.runOf(event.run);
-      if (run === null) continue;
-      this.#waiting = this.#waiting.filter((other) => other !== claim);
-      return [event, parseEvidence(event, { room: this.#context.room, run: event.run, ...run })];
+    const { room, runOf, verify } = this.#context;
+    this.#isVerifying = false;
+    for (const [sender, queue] of [...this.#waiting]) {
+      // Evidence waits until the room document lists its run.
+      const event = queue.find((each) => runOf(each.run) !== null && !this.#isKnown(each));
+      const rest = queue.filter((each) => each !== event && !this.#isKnown(each));
+      this.#waiting.delete(sender);
+      if (rest.length > 0) this.#waiting.set(sender, rest);
+      const run = event && runOf(event.run);
+      if (event === undefined || run == null) continue;
+      this.#isVerifying = true;
+      return verifyClaim(parseEvidence(event, { room, run: event.run, ...run }), verify, (proved) => {
+        this.#onVerified(event, proved);
+        this.#verifyNext();
+      });
     }
-    return undefined;
   }
 
   /**
@@ -158,7 +151,8 @@ export class EvidenceLog {
       return;
     }
     const [first, second] = claimed.statements;
-    this.#prove(event.run, claimed.signer);
+    this.#proved.set(event.run, new Set(this.provenByzantineNodes(event.run)).add(claimed.signer));
+    evictOldest(this.#proved, maxRuns);
     this.#proofs = [...this.#proofs, event].slice(-maxEvidencePerMessage);
     this.#add({
       kind: 'signed',
@@ -172,11 +166,6 @@ export class EvidenceLog {
     });
   }
 
-  #prove(run: RunId, byzantineNode: NodeId): void {
-    this.#proved.set(run, new Set([...this.provenByzantineNodes(run), byzantineNode]));
-    evictOldest(this.#proved, maxRuns);
-  }
-
   #add(entry: EquivocationEvidence): void {
     const entries = [...this.#entries, entry];
     // Evict unsigned entries first. Any node can fabricate them, so they must not displace proofs.
@@ -185,22 +174,6 @@ export class EvidenceLog {
     this.#entries = entries;
   }
 }
-
-/**
- * Trims the queue of unverified evidence to the newest items from each sending tab, so that a Byzantine node
- * cannot displace evidence against itself by flooding.
- */
-function newestOfEach(claims: readonly PendingEvidence[]): readonly PendingEvidence[] {
-  const counts = new Map<NodeId, number>();
-  const isKept = ({ by }: PendingEvidence): boolean => {
-    const count = (counts.get(by) ?? 0) + 1;
-    counts.set(by, count);
-    return count <= maxPendingClaims;
-  };
-  return [...claims].reverse().filter(isKept).reverse();
-}
-
-const noNodes: ReadonlySet<NodeId> = new Set();
 
 /**
  * Verifies that the accused node really signed both conflicting messages. Calls `done` with the evidence if

@@ -10,7 +10,7 @@ import {
   reduceNodes,
   type StateEvent,
 } from './node-table.js';
-import { emptyObservedStatus, getObservedStatus } from './run-status.js';
+import { getObservedStatus } from './run-status.js';
 
 type Position = { readonly incarnation?: number; readonly seq?: number };
 
@@ -150,7 +150,15 @@ describe('the leader', () => {
     const read = (self: string | null, ...more: readonly NodeInput[]) =>
       getObservedStatus(reduce(...deposed, ...more), self, membership);
     expect(read('a')).toMatchObject({ role: 'leader', epoch: 1, leader: 'b' });
-    expect(read('a', contact('a', 'crashed'))).toEqual({ ...emptyObservedStatus, leader: 'b' });
+    expect(read('a', contact('a', 'crashed'))).toEqual({
+      role: null,
+      epoch: 0,
+      leader: 'b',
+      lastIndex: 0,
+      commitIndex: 0,
+      appliedIndex: 0,
+      digest: null,
+    });
     expect(read('d')).toMatchObject({ role: 'client', epoch: 2, commitIndex: 2, leader: 'b' });
     expect(read(null, contact('b', 'silent'))).toMatchObject({ role: null, epoch: 2, leader: null });
   });

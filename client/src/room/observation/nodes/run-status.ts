@@ -7,16 +7,12 @@ import {
 } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import type { ClusterStatus, NodeSummary } from '../../../api/types.js';
+import type { RunEntry } from '../../state/index.js';
 import { findLeader } from './leader.js';
 import type { NodeTable } from './node-table.js';
 
-/** The part of the `quorate.status()` result that is derived from the states that nodes report. */
-type ObservedStatus = Pick<
-  ClusterStatus,
-  'role' | 'epoch' | 'leader' | 'lastIndex' | 'commitIndex' | 'appliedIndex' | 'digest'
->;
-
-export const emptyObservedStatus: ObservedStatus = {
+/** The status of a cluster in which nothing is running. */
+export const idleStatus: ClusterStatus = {
   role: null,
   epoch: 0,
   leader: null,
@@ -24,11 +20,6 @@ export const emptyObservedStatus: ObservedStatus = {
   commitIndex: 0,
   appliedIndex: 0,
   digest: null,
-};
-
-/** The status of a cluster in which nothing is running. */
-export const idleStatus: ClusterStatus = {
-  ...emptyObservedStatus,
   protocol: null,
   options: null,
   run: null,
@@ -61,26 +52,21 @@ export function getObservedStatus(
   table: NodeTable,
   self: NodeId | null,
   { voters, incoming, learners }: ObservedMembership,
-): ObservedStatus {
-  const leader = findLeader(table);
-  const isServer = self !== null && [...voters, ...incoming, ...learners].includes(self);
-  const own = table.get(self ?? '');
-  if (own?.kind === 'crashed') return { ...emptyObservedStatus, leader };
-  if (!isServer) {
+): Pick<
+  ClusterStatus,
+  'role' | 'epoch' | 'leader' | 'lastIndex' | 'commitIndex' | 'appliedIndex' | 'digest'
+> {
+  const [leader, own] = [findLeader(table), table.get(self ?? '')];
+  const empty = { role: null, epoch: 0, leader, lastIndex: 0, commitIndex: 0, appliedIndex: 0, digest: null };
+  if (own?.kind === 'crashed') return empty;
+  if (self === null || ![...voters, ...incoming, ...learners].includes(self)) {
     const { epoch, lastIndex, commitIndex } =
-      table.get(leader ?? '')?.observation ?? findLeadersSummary(table) ?? emptyObservedStatus;
-    return {
-      ...emptyObservedStatus,
-      role: self && clientInstanceName,
-      epoch,
-      leader,
-      lastIndex,
-      commitIndex,
-    };
+      table.get(leader ?? '')?.observation ?? findLeadersSummary(table) ?? empty;
+    return { ...empty, role: self && clientInstanceName, epoch, lastIndex, commitIndex };
   }
   // Only a summary has the digest that belongs to its applied index.
   const summary = own?.summary?.incarnation === own?.incarnation ? own?.summary : null;
-  const { role, epoch, lastIndex, commitIndex, appliedIndex } = summary?.observation ?? emptyObservedStatus;
+  const { role, epoch, lastIndex, commitIndex, appliedIndex } = summary?.observation ?? empty;
   return {
     role: [...voters, ...incoming].includes(self) ? role : 'learner',
     ...{ epoch, leader, lastIndex, commitIndex, appliedIndex },
@@ -131,15 +117,7 @@ export function findReportedMembership(table: NodeTable, initial: readonly strin
  * voters that the document implies are returned if it is malformed, if it lists a node that is not one of the run's servers, or if
  * the protocol does not support membership changes.
  */
-export function getRunMembership(
-  run: {
-    readonly protocol: string;
-    readonly voters: readonly string[];
-    readonly servers: readonly string[];
-    readonly retired?: readonly string[];
-  } | null,
-  table: NodeTable,
-): ObservedMembership {
+export function getRunMembership(run: RunEntry | null, table: NodeTable): ObservedMembership {
   const { servers = [], retired = [] } = run ?? {};
   const assumed =
     retired.length === 0 ? (run?.voters ?? []) : servers.filter((node) => !retired.includes(node));

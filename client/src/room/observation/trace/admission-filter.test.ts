@@ -106,7 +106,7 @@ describe('a non-voter that sends fabricated trace events in which it is the lead
   };
 
   function receiveForgedEvents(): TraceEventBuffer {
-    const buffer = new TraceEventBuffer(100);
+    const buffer = new TraceEventBuffer();
     buffer.followRuns([raft]);
     for (const node of ['x', 'y']) {
       buffer.receive(node, [

@@ -91,7 +91,7 @@ test('a late joiner learns how many messages a fault has affected, including tho
   // Pause so that the count no longer changes and no node sends an update.
   await sim.waitFor(host.quorate.pause());
   sim.advance(1_000);
-  const countAffected = ({ room }: VirtualTab): number => room.trace.faultCounts.total(fault);
+  const countAffected = ({ room }: VirtualTab): number => room.trace.countAffectedMessages(fault);
   expect(countAffected(host)).toBeGreaterThan(0);
   late.open();
   sim.advance(10_000);

@@ -11,7 +11,7 @@ function event(seq: number, change: Partial<Pick<TraceEvent, 'node' | 'incarnati
 
 /** Creates the trace buffer of a tab in a room with a single-voter run. */
 function inRoom(): TraceEventBuffer {
-  const buffer = new TraceEventBuffer(20_000);
+  const buffer = new TraceEventBuffer();
   buffer.followRuns([{ id: 'r', protocol: 'raft', voters: ['n1'], servers: ['n1'] }]);
   return buffer;
 }

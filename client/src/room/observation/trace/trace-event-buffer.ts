@@ -10,8 +10,14 @@ import {
   takeFromSurplus,
   trimQuietPeriod,
 } from '@quorate/runtime/trace';
+import { Listeners } from '../../../net/index.js';
 import { nodeRunsServer, type RunEntry } from '../../state/index.js';
 
+/**
+ * Maximum number of decoded trace events to keep, where a large event counts as several. It covers a few
+ * minutes in slow motion, or a few seconds at full speed.
+ */
+const maxEventsWeight = 20_000;
 /**
  * Maximum number of trace events buffered until the room document lists their run and node. A large event
  * counts as several. The limit covers a few seconds of activity.
@@ -20,32 +26,25 @@ const maxBufferedWeight = 4_096;
 /** The types of trace event that come from a node's runtime itself rather than from a protocol. */
 const runtimeEventTypes: ReadonlySet<TraceEvent['type']> = new Set(['gap', 'speed', 'crashed']);
 
-export type TraceListener = (events: readonly TraceEvent[]) => void;
+/** The fields of a run that determine which nodes act as its servers. */
+export type RunMembership = Pick<RunEntry, 'id' | 'protocol' | 'voters' | 'servers'>;
 
-/** A bounded buffer of the validated trace events that this tab has received, in order of arrival. */
-export class TraceEventBuffer {
-  readonly #admission = new TraceAdmissionFilter();
-  readonly #listeners = new Set<TraceListener>();
-  readonly #maxWeight: number;
-  /** The buffered events. `position` is the number of events that were received before one. */
-  #entries: { readonly event: TraceEvent; readonly position: number }[] = [];
-  #weight = 0;
-  #totalCount = 0;
-
-  constructor(maxWeight: number) {
-    this.#maxWeight = maxWeight;
-  }
-
-  /**
-   * Sets the room's current runs. Their membership determines which nodes may report events as protocol
-   * servers rather than only as clients.
-   */
-  followRuns(runs: readonly RunMembership[], removed: readonly NodeId[] = []): void {
-    this.#append(this.#admission.followRuns(runs, removed));
-  }
+/**
+ * Filters trace events so that a node cannot pose as a server. An event passes only if the room document
+ * gives its node that role. Other events are held back, in order, because a newer document may still allow
+ * them.
+ */
+export class TraceAdmissionFilter {
+  readonly #admitted = new Listeners<[events: readonly TraceEvent[]]>();
+  /** Subscribes to the admitted events, in batches. Returns an unsubscribe function. */
+  readonly on = this.#admitted.add;
+  #runs: ReadonlyMap<RunId, RunMembership> = new Map();
+  /** The run and node pairs that have buffered events. */
+  #blockedSources = new Set<string>();
+  #waiting: readonly TraceEvent[] = [];
 
   /**
-   * Validates and stores events from a node. A node may report only about itself, and event types from newer
+   * Validates and admits events from a node. A node may report only about itself, and event types from newer
    * versions are skipped. Returns a description of any invalid events, or null.
    */
   receive(from: NodeId, values: readonly unknown[]): string | null {
@@ -57,80 +56,18 @@ export class TraceEventBuffer {
       else if (read.event.node !== from) errors.push('an event from another node');
       else if (read.kind === 'event') events.push(read.event);
     }
-    this.#append(this.#admission.admit(events));
+    this.admit(events);
     return errors.length === 0
       ? null
       : `${errors.length} of ${values.length} trace events are invalid; the first: ${errors[0]}`;
   }
 
-  /**
-   * Returns the buffered events, skipping the first `since` of all the events that this tab has ever
-   * received.
-   */
-  events(since = 0): readonly TraceEvent[] {
-    return this.#entries
-      .slice(this.#entries.findLastIndex(({ position }) => position < since) + 1)
-      .map(({ event }) => event);
-  }
-
-  /** The total number of events received, including those already evicted. */
-  get totalCount(): number {
-    return this.#totalCount;
-  }
-
-  on(listener: TraceListener): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  }
-
-  #append(events: readonly TraceEvent[]): void {
-    if (events.length === 0) return;
-    for (const event of events) this.#entries.push({ event, position: this.#totalCount++ });
-    const { removed } = trimQuietPeriod(this.#entries, ({ event }) => event);
-    this.#weight += sumTraceEventWeights(events) - sumTraceEventWeights(removed.map(({ event }) => event));
-    // Evict in large batches; shifting once per event would take quadratic time.
-    if (this.#weight > this.#maxWeight * 1.25) this.#evict();
-    for (const listener of this.#listeners) listener(events);
-  }
-
-  /** Evicts the oldest events of flooding nodes and then, if necessary, the oldest of all. */
-  #evict(): void {
-    const weights = new Map<NodeId, number>();
-    for (const { event } of this.#entries) addNodeWeight(weights, event);
-    const surplus = findFloodSurplus(weights, this.#maxWeight);
-    this.#evictIf((event) => takeFromSurplus(surplus, event));
-    this.#evictIf(() => this.#weight > this.#maxWeight);
-  }
-
-  #evictIf(shouldEvict: (event: TraceEvent) => boolean): void {
-    this.#entries = this.#entries.filter(({ event }) => {
-      if (!shouldEvict(event)) return true;
-      this.#weight -= getTraceEventWeight(event);
-      return false;
-    });
-  }
-}
-
-/** The fields of a run that determine which nodes act as its servers. */
-export type RunMembership = Pick<RunEntry, 'id' | 'protocol' | 'voters' | 'servers'>;
-
-/**
- * Filters trace events so that a node cannot pose as a server. An event passes only if the room document
- * gives its node that role. Other events are held back, in order, because a newer document may still allow
- * them.
- */
-export class TraceAdmissionFilter {
-  #runs: ReadonlyMap<RunId, RunMembership> = new Map();
-  /** The run and node pairs that have buffered events. */
-  #blockedSources: ReadonlySet<string> = new Set();
-  #waiting: readonly TraceEvent[] = [];
-
+  /** Emits and returns the events that can be admitted now. */
   admit(events: readonly TraceEvent[]): readonly TraceEvent[] {
-    const blocked = new Set(this.#blockedSources);
     const early: TraceEvent[] = [];
     const admitted = events.filter((event) => {
-      if (!blocked.has(sourceKeyOf(event)) && this.#isAuthorised(event)) return true;
-      blocked.add(sourceKeyOf(event));
+      if (!this.#blockedSources.has(sourceKeyOf(event)) && this.#isAuthorised(event)) return true;
+      this.#blockedSources.add(sourceKeyOf(event));
       early.push(event);
       return false;
     });
@@ -139,6 +76,7 @@ export class TraceAdmissionFilter {
       // Rebuild the set, or invented run ids would stay in it for ever.
       this.#blockedSources = new Set(this.#waiting.map(sourceKeyOf));
     }
+    if (admitted.length > 0) this.#admitted.emit(admitted);
     return admitted;
   }
 
@@ -166,8 +104,61 @@ export class TraceAdmissionFilter {
   }
 }
 
+/** Also keeps the admitted events in a bounded buffer, in order of arrival. */
+export class TraceEventBuffer extends TraceAdmissionFilter {
+  /** The buffered events. `position` is the number of events that were received before one. */
+  #entries: { readonly event: TraceEvent; readonly position: number }[] = [];
+  #weight = 0;
+  #totalCount = 0;
+
+  constructor() {
+    super();
+    this.on((events) => this.#append(events));
+  }
+
+  /**
+   * Returns the buffered events, skipping the first `since` of all the events that this tab has ever
+   * received.
+   */
+  events(since = 0): readonly TraceEvent[] {
+    return this.#entries
+      .slice(this.#entries.findLastIndex(({ position }) => position < since) + 1)
+      .map(({ event }) => event);
+  }
+
+  /** The total number of events received, including those already evicted. */
+  get totalCount(): number {
+    return this.#totalCount;
+  }
+
+  #append(events: readonly TraceEvent[]): void {
+    for (const event of events) this.#entries.push({ event, position: this.#totalCount++ });
+    const { removed } = trimQuietPeriod(this.#entries, ({ event }) => event);
+    this.#weight += sumTraceEventWeights(events) - sumTraceEventWeights(removed.map(({ event }) => event));
+    // Evict in large batches; shifting once per event would take quadratic time.
+    if (this.#weight > maxEventsWeight * 1.25) this.#evict();
+  }
+
+  /** Evicts the oldest events of flooding nodes and then, if necessary, the oldest of all. */
+  #evict(): void {
+    const weights = new Map<NodeId, number>();
+    for (const { event } of this.#entries) addNodeWeight(weights, event);
+    const surplus = findFloodSurplus(weights, maxEventsWeight);
+    this.#evictIf((event) => takeFromSurplus(surplus, event));
+    this.#evictIf(() => this.#weight > maxEventsWeight);
+  }
+
+  #evictIf(shouldEvict: (event: TraceEvent) => boolean): void {
+    this.#entries = this.#entries.filter(({ event }) => {
+      if (!shouldEvict(event)) return true;
+      this.#weight -= getTraceEventWeight(event);
+      return false;
+    });
+  }
+}
+
 /**
- * Trims the buffer to `maxBufferedWeight`. It drops the oldest events of the nodes that have the most, so
+ * Trims the held events to `maxBufferedWeight`. It drops the oldest events of the nodes that have the most, so
  * that a flooding node cannot displace other nodes' events.
  */
 function trimFairly(events: readonly TraceEvent[]): readonly TraceEvent[] {

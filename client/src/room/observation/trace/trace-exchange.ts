@@ -1,11 +1,12 @@
-import { getOwn, type NodeId, type RunId } from '@quorate/protocols/core';
+import { getOwn, type NodeId } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import { parseTraceEvent, type TraceEvent } from '@quorate/runtime/trace';
 import { Throttle } from '@quorate/runtime/util';
+import { maxRoomSizeForClientTraces } from '../../../api/limits.js';
 import type { TraceScope } from '../../../api/types.js';
 import { SLOW_ROUND_TRIP_MS } from '../../../net/index.js';
 import type { NodeHandle, NodeListener, TraceChunk } from '../../../node/index.js';
-import { chooseActingTabs, findRoute, type Reachability } from '../../members/index.js';
+import { chooseActingTabs, findRoute } from '../../members/index.js';
 import {
   findActiveRun,
   findSpare,
@@ -14,31 +15,15 @@ import {
   isRunSecret,
   listDistrusted,
   listSigners,
-  type RoomDocuments,
 } from '../../state/index.js';
 import type { ControlMessage, RoomServices } from '../../transport/index.js';
 import { EvidenceLog, type EvidenceLogDependencies } from '../monitor/evidence-log.js';
-import { TraceEventBuffer } from './trace-event-buffer.js';
-import { selectNodesToSubscribeTo, TraceFetcher } from './trace-fetcher.js';
+import { TraceAdmissionFilter, TraceEventBuffer } from './trace-event-buffer.js';
+import { TraceFetcher } from './trace-fetcher.js';
 import { computeTraceFrameCost } from './trace-quota.js';
 import { TraceReader } from './trace-reader.js';
 import { TraceStore } from './trace-store.js';
 
-/**
- * Maximum number of decoded trace events to keep, where a large event counts as several. It covers a few
- * minutes in slow motion, or a few seconds at full speed.
- */
-const maxEventsWeight = 20_000;
-/**
- * Capacity of the buffer of node state summaries that is replayed to new listeners. A large summary counts as
- * several, but at least a hundred always fit.
- */
-const maxSummariesWeight = 512;
-/**
- * If a received batch of trace events covers more time than this, it is treated as old history rather than as
- * live events.
- */
-const backlogThresholdMs = 2_000;
 /** A node's summary is overdue after this many real ms. During a run, it is repeated every five seconds. */
 const summaryOverdueMs = 6_500;
 /** Number of summaries that a group's member may broadcast without an interval. A lab's set-up waits for them. */
@@ -73,9 +58,6 @@ const voterSummaryIntervalMs = { normal: 2_500, overloaded: 5_000 } as const;
 type Summary = Extract<ControlMessage, { type: 'summary' }>;
 type WorkerSummary = Parameters<NodeListener['onSummary']>[0];
 
-/** Replaces a node's periodic summary in a secret run. It shows only that the tab is awake. */
-const emptySummary: Summary = { type: 'summary', events: [], faultCounts: {} };
-
 export type TraceExchangeDependencies = RoomServices &
   Pick<EvidenceLogDependencies, 'room' | 'verify'> & {
     /** Returns true if the page is not visible. */
@@ -88,28 +70,25 @@ export type TraceExchangeDependencies = RoomServices &
  */
 export class TraceExchange {
   /** The trace events of the nodes that this page shows. */
-  readonly buffer = new TraceEventBuffer(maxEventsWeight);
+  readonly buffer = new TraceEventBuffer();
   /**
    * The events that every tab receives without subscribing: each node's latest state, and evidence of
    * equivocation.
    */
-  readonly summaries = new TraceEventBuffer(maxSummariesWeight);
-  readonly faultCounts = new FaultedMessageCounter();
+  readonly summaries = new TraceAdmissionFilter();
   readonly evidence: EvidenceLog;
+  readonly store = new TraceStore(() => this.#context.scheduler.now());
+  readonly fetcher: TraceFetcher;
+  /** The node whose trace this tab serves, or null if the page only observes. The data plane sets it. */
+  nodeHandle: NodeHandle | null = null;
   readonly #context: TraceExchangeDependencies;
-  readonly #traces = new TraceStore(() => this.#context.scheduler.now());
-  readonly #fetcher: TraceFetcher;
   readonly #reader: TraceReader;
   /** This node's latest summary, kept so that it can be repeated for tabs that join later. */
-  #summary: Summary | null = null;
-  /** The run that the state in `#summary` belongs to. */
-  #summaryRun: RunId | null = null;
-  #leadership = '';
+  #summary: WorkerSummary | null = null;
   readonly #summaryBroadcast: Throttle;
   readonly #routineSummary: Throttle;
-  readonly #summaryReceivedAtMs = new Map<NodeId, number>();
-  /** This tab's node, or null if the page only observes. */
-  #nodeHandle: NodeHandle | null = null;
+  /** When each node's latest summary arrived, and how many messages each fault has affected there. */
+  readonly #received = new Map<NodeId, { readonly atMs?: number } & Pick<WorkerSummary, 'faultCounts'>>();
   #bytesSinceKeyframe = 0;
   #wasSecret = false;
   #scope: TraceScope = 'nothing';
@@ -119,12 +98,17 @@ export class TraceExchange {
   constructor(context: TraceExchangeDependencies) {
     const { self, scheduler, document, roster, reachability, controlPlane } = context;
     this.#context = context;
-    this.#fetcher = new TraceFetcher({
+    this.fetcher = new TraceFetcher({
       self,
       scheduler,
       isKnown: (node) =>
         reachability.isKnown(node) && reachability.isInAudience(node) && !document.isRemoved(node),
-      getDetailLimit: (peer) => (this.#isLinkSlow(peer) ? slowLinkDetailBytes : Number.POSITIVE_INFINITY),
+      getDetailLimit: (peer) => {
+        // A first request arrives before its link has been measured, so that link is judged by the median of the others.
+        const roundTripMs = context.mesh.links().get(peer)?.roundTripMs ?? null;
+        const isSlow = roundTripMs === null ? reachability.slowdown > 1 : roundTripMs > SLOW_ROUND_TRIP_MS;
+        return isSlow ? slowLinkDetailBytes : Number.POSITIVE_INFINITY;
+      },
       isSecret: () => this.#isSecret,
       send: (to, frame) => controlPlane.sendTrace(to, frame),
       nextHopTo: (node) => {
@@ -134,30 +118,25 @@ export class TraceExchange {
           ? null
           : (findRoute(source, reachability.peers, (node) => roster.linksOf(node))?.[0] ?? null);
       },
-      traces: this.#traces,
-      incarnation: () => this.#nodeHandle?.incarnation ?? 0,
-      followed: () => this.#followed(),
+      traces: this.store,
+      incarnation: () => this.nodeHandle?.incarnation ?? 0,
+      followed: () => this.#listFollowed(true),
       pollDelayMs: () => {
-        if (this.#effectiveScope === 'nothing' || this.#effectiveScope === 'own')
-          return backgroundPollDelayMs;
+        if (this.#effectiveScope !== 'run') return backgroundPollDelayMs;
         if (reachability.tabCount <= pollDelayFromTabs) return 0;
         // A lesson's cluster keeps running, and tracing for the whole class, until the teacher's tab has seen enough.
         const isStudent = getRoomRole(document.version, self) === 'student';
         return pollDelayMsPerTab * (isStudent ? reachability.tabCount : pollDelayFromTabs);
       },
-      onChunks: (chunks) => {
-        this.#reader.readLate(chunks);
-        const times = chunks.map(({ chunk }) => chunk.wallMs);
-        this.#reader.readNew(Math.max(...times) - Math.min(...times) > backlogThresholdMs);
-      },
+      onChunks: (chunks) => this.#reader.readFetched(chunks),
       onInvalid: (peer, reason) => this.#refuse(peer, reason),
       // A correct node's trace also grows with the load that others put on it.
       onFlood: (member) => context.quotas.exceeded.emit({ member, quota: 'trace', isCertain: false }),
     });
     this.#reader = new TraceReader({
-      traces: this.#traces,
+      traces: this.store,
       scheduler,
-      shown: () => this.#followed(() => false),
+      shown: () => this.#listFollowed(false),
       onEvents: (node, events) => this.#refuseTrace(node, this.buffer.receive(node, events)),
       onInvalid: (node, reason) => this.#refuseTrace(node, reason),
     });
@@ -172,26 +151,16 @@ export class TraceExchange {
     for (const source of [this.buffer, this.summaries])
       source.on((events) => this.evidence.addEvents(events));
     this.#summaryBroadcast = new Throttle(
-      () => this.#summary !== null && controlPlane.broadcast(this.#isSecret ? emptySummary : this.#summary),
-      () => getSummaryIntervals(context).urgentMs,
+      () => this.#broadcastSummary(),
+      () => this.#getSummaryIntervals().urgentMs,
       scheduler,
       () => (document.group === null ? 1 : groupSummaryBurst),
     );
     this.#routineSummary = new Throttle(
       () => this.#summaryBroadcast.request(),
-      () => getSummaryIntervals(context).routineMs,
+      () => this.#getSummaryIntervals().routineMs,
       scheduler,
     );
-  }
-
-  /** Sets the node whose trace this tab serves. */
-  attachNode(nodeHandle: NodeHandle): void {
-    this.#nodeHandle = nodeHandle;
-  }
-
-  /** Returns the estimated current time on the clock of each node whose trace this tab stores. */
-  readNodeClocks(): ReadonlyMap<NodeId, number> {
-    return this.#traces.readClocks();
   }
 
   #refuse(peer: NodeId, message: string): void {
@@ -200,14 +169,7 @@ export class TraceExchange {
 
   /** Blames a node for an error in its trace, unless a forwarder may have caused it. The events count as missing. */
   #refuseTrace(node: NodeId, error: string | null): void {
-    if (error !== null && !this.#fetcher.forwarded.has(node)) this.#refuse(node, error);
-  }
-
-  /** A first request arrives before its link has been measured, so that link is judged by the median of the others. */
-  #isLinkSlow(peer: NodeId): boolean {
-    const { mesh, reachability } = this.#context;
-    const roundTripMs = mesh.links().get(peer)?.roundTripMs ?? null;
-    return roundTripMs === null ? reachability.slowdown > 1 : roundTripMs > SLOW_ROUND_TRIP_MS;
+    if (error !== null && !this.fetcher.forwarded.has(node)) this.#refuse(node, error);
   }
 
   get #isSecret(): boolean {
@@ -231,7 +193,7 @@ export class TraceExchange {
   }
 
   #followNow(): void {
-    this.#fetcher.followNow();
+    this.fetcher.followNow();
     this.follow();
   }
 
@@ -241,17 +203,16 @@ export class TraceExchange {
    */
   follow(): void {
     const removed = listDistrusted(this.#context.document.version?.document);
-    for (const node of removed) this.faultCounts.forget(node);
-    this.#fetcher.followRemovals(removed, (node) => {
+    this.fetcher.followRemovals(removed, (node) => {
       this.#reader.rewind(node);
-      this.#traces.forget(node);
+      this.store.forget(node);
     });
     if (this.#wasSecret && !this.#isSecret) {
-      this.#fetcher.notifyOwnChunk();
+      this.fetcher.notifySubscribers(this.#context.self);
       this.repeatSummary();
     }
     this.#wasSecret = this.#isSecret;
-    this.#fetcher.follow();
+    this.fetcher.follow();
     this.#reader.readNew();
     this.#updateTraceLive();
   }
@@ -260,44 +221,78 @@ export class TraceExchange {
    * Stores a chunk of trace events from this tab's own node and sends it to the tabs that subscribe to them.
    */
   addOwnChunk(chunk: TraceChunk): void {
-    this.#traces.add(this.#context.self, chunk);
-    this.#fetcher.notifyOwnChunk();
+    this.store.add(this.#context.self, chunk);
+    this.fetcher.notifySubscribers(this.#context.self);
     this.#reader.readNew();
     this.#bytesSinceKeyframe += chunk.detail?.length ?? 0;
     if (this.#bytesSinceKeyframe < keyframeEveryBytes) return;
     this.#bytesSinceKeyframe = 0;
-    this.#nodeHandle?.requestKeyframe();
+    this.nodeHandle?.requestKeyframe();
   }
 
   /** Broadcasts this node's latest summary to the room. */
-  publishSummary({ events, faultCounts }: WorkerSummary): void {
+  publishSummary(summary: WorkerSummary): void {
     const { self, controlPlane, document, reachability } = this.#context;
+    const { events, faultCounts } = summary;
     this.summaries.receive(self, events);
-    this.faultCounts.setCounts(self, faultCounts);
-    const summary: Summary = { type: 'summary', events: [...events], faultCounts: { ...faultCounts } };
+    this.#received.set(self, { faultCounts });
     // Evidence of equivocation is broadcast without delay.
     if (events.some(({ type }) => type === 'evidence')) {
-      if (!this.#isSecret) controlPlane.broadcast({ type: 'evidence', events: summary.events });
+      if (!this.#isSecret) controlPlane.broadcast({ type: 'evidence', events: [...events] });
       return;
     }
-    const previousRun = this.#summaryRun;
+    const previous = this.#summary?.events ?? [];
     this.#summary = summary;
-    this.#summaryRun = events[0]?.run ?? null;
-    const leadership = events.map(identifyLeadership).join();
-    const throttle = leadership === this.#leadership ? this.#routineSummary : this.#summaryBroadcast;
-    this.#leadership = leadership;
     // Even an empty summary would show when this node's state changes.
     if (this.#isSecret) return;
     // Scripts wait for a run's first summary, which one about the previous run must not delay.
-    const isNextRun = previousRun !== null && previousRun !== this.#summaryRun;
-    if (isNextRun && document.group === null && !reachability.isLargeRoom) controlPlane.broadcast(summary);
-    else throttle.request();
+    const isNextRun = previous[0] !== undefined && previous[0].run !== events[0]?.run;
+    if (isNextRun && document.group === null && !reachability.isLargeRoom) this.#broadcastSummary();
+    else if (identifyLeadership(events) === identifyLeadership(previous)) this.#routineSummary.request();
+    else this.#summaryBroadcast.request();
+  }
+
+  /** In a secret run, the summary is empty and shows only that the tab is awake. */
+  #broadcastSummary(): void {
+    if (this.#summary === null) return;
+    const { events, faultCounts } = this.#isSecret ? { events: [], faultCounts: {} } : this.#summary;
+    this.#context.controlPlane.broadcast({ type: 'summary', events: [...events], faultCounts });
+  }
+
+  /**
+   * Returns the minimum intervals, in real ms, between this node's summaries. A summary is urgent if it reports a
+   * change of leadership, and routine if it reports progress or is a repeat.
+   */
+  #getSummaryIntervals(): { urgentMs: number; routineMs: number } {
+    const { self, document, reachability } = this.#context;
+    if (!reachability.isLargeRoom) return { urgentMs: minSummaryIntervalMs, routineMs: 0 };
+    const [servers, { tabCount, slowdown }] = [document.ownRun?.servers ?? [], reachability];
+    const share = (rate: number, senders: number): number =>
+      Math.max(minSummaryIntervalMs, (1_000 * senders) / rate);
+    if (servers.includes(self))
+      return {
+        urgentMs: share(summaryRates.urgent, servers.length),
+        routineMs: voterSummaryIntervalMs[slowdown > 1 ? 'overloaded' : 'normal'],
+      };
+    return {
+      urgentMs: share(summaryRates.urgent, tabCount),
+      routineMs: share(summaryRates.routineByNonVoters, tabCount),
+    };
   }
 
   receiveSummary(from: NodeId, { events, faultCounts }: Summary): void {
-    this.#summaryReceivedAtMs.set(from, this.#context.scheduler.now());
-    this.faultCounts.setCounts(from, faultCounts);
+    this.#received.set(from, { atMs: this.#context.scheduler.now(), faultCounts });
     this.receiveEvents(from, events);
+  }
+
+  /** Returns the number of messages that a fault has affected, at all nodes that have not been removed. */
+  countAffectedMessages(fault: string): number {
+    const removed = listDistrusted(this.#context.document.version?.document);
+    return [...this.#received].reduce(
+      (sum, [node, { faultCounts }]) =>
+        sum + (removed.includes(node) ? 0 : (getOwn(faultCounts, fault) ?? 0)),
+      0,
+    );
   }
 
   /** Handles the events that a node has broadcast about itself. */
@@ -311,14 +306,15 @@ export class TraceExchange {
     const { scheduler, reachability } = this.#context;
     const now = scheduler.now();
     const overdueMs = summaryOverdueMs * (reachability.isLargeRoom ? reachability.slowdown : 1);
-    return now - (this.#summaryReceivedAtMs.get(node) ?? now) > overdueMs;
+    return now - (this.#received.get(node)?.atMs ?? now) > overdueMs;
   }
 
   /** Broadcasts this node's summary again, for tabs that may have missed it, unless it is obsolete. */
   repeatSummary(): void {
     const run = getActiveRun(this.#context.document.version?.document ?? null);
     const hasCounts = run?.faults.some(({ id }) => (this.#summary?.faultCounts[id] ?? 0) > 0);
-    if (run?.id === this.#summaryRun || hasCounts) this.#routineSummary.request();
+    if (run !== null && (run.id === this.#summary?.events[0]?.run || hasCounts))
+      this.#routineSummary.request();
   }
 
   /** Sends this node's summary and all known proofs of equivocation to a new neighbour. */
@@ -334,41 +330,25 @@ export class TraceExchange {
    * evidence that other nodes found.
    */
   receiveProofs(from: NodeId, values: readonly unknown[]): void {
-    const read = values.map(parseTraceEvent);
-    this.evidence.addClaims(
-      read.flatMap((each) => (each.kind === 'event' ? [each.event] : [])),
-      from,
-    );
+    const events = values.map(parseTraceEvent).flatMap((read) => (read.kind === 'event' ? read.event : []));
+    this.evidence.addClaims(events, from);
   }
 
   /** Handles a trace request or response from a neighbour. */
   receive(from: NodeId, frame: Uint8Array): void {
     const { quotas } = this.#context;
-    if (!quotas.admit('traceFrames', from, 0)) return this.#fetcher.noteDiscardedFrame(from);
-    quotas.admit(
-      'traceFrames',
-      from,
-      computeTraceFrameCost(frame.length, this.#fetcher.receive(from, frame)),
-    );
+    if (!quotas.admit('traceFrames', from, 0)) return this.fetcher.noteDiscardedFrame(from);
+    const chunks = this.fetcher.receive(from, frame);
+    quotas.admit('traceFrames', from, computeTraceFrameCost(frame.length, chunks));
     this.#updateTraceLive();
-  }
-
-  /** Requests traces again from a peer that ignored this tab until now. */
-  repeatRequest(peer: NodeId): void {
-    this.#fetcher.repeatRequest(peer);
-  }
-
-  linkLost(peer: NodeId): void {
-    this.#fetcher.linkLost(peer);
   }
 
   /** Discards the trace data of a tab that is no longer listed in the room. */
   forget(node: NodeId): void {
-    this.#summaryReceivedAtMs.delete(node);
-    this.#traces.forget(node);
-    this.#fetcher.forwarded.delete(node);
+    this.#received.delete(node);
+    this.store.forget(node);
+    this.fetcher.forwarded.delete(node);
     this.#reader.forget(node);
-    this.faultCounts.forget(node);
   }
 
   /**
@@ -376,10 +356,9 @@ export class TraceExchange {
    * more often.
    */
   #updateTraceLive(): void {
-    const pollDelayMs = this.#fetcher.pollDelayMsFor(this.#context.self) ?? backgroundPollDelayMs;
-    this.#nodeHandle?.settings.setTraceLive(
-      this.#effectiveScope !== 'nothing' || pollDelayMs < backgroundPollDelayMs,
-    );
+    const delayMs = this.fetcher.findSubscribersDelayMs((node) => node === this.#context.self);
+    const isLive = this.#effectiveScope !== 'nothing' || delayMs < backgroundPollDelayMs;
+    this.nodeHandle?.settings.setTraceLive(isLive);
   }
 
   get #effectiveScope(): TraceScope {
@@ -388,20 +367,28 @@ export class TraceExchange {
     return isHidden() ? 'nothing' : this.#scope;
   }
 
-  #followed(
-    isBackedUpHere = (node: NodeId) =>
-      this.#context.document.groupOf(this.#context.self) !== null ||
-      this.#backupTabOf(node) === this.#context.self,
-  ): ReadonlySet<NodeId> {
-    const { self, document, reachability } = this.#context;
-    return selectNodesToSubscribeTo({
-      document: document.version?.document ?? null,
-      self,
-      shown: this.#effectiveScope,
-      isBackedUpHere: findSpare(document.version?.document, self) ? () => false : isBackedUpHere,
-      tabs: this.#listTabs(),
-      isPresent: (node) => reachability.isPresent(node),
-    });
+  /** Returns the nodes that this page displays and, if asked, the servers whose traces it backs up in case their tabs close. */
+  #listFollowed(includesBackups: boolean): ReadonlySet<NodeId> {
+    const { self, document: documents, reachability } = this.#context;
+    const [document, scope] = [documents.version?.document ?? null, this.#effectiveScope];
+    // The room's last run is not shown while its groups work.
+    if (document?.groupWork?.assignment && document.group === undefined) return new Set();
+    // A run that has just ended is still shown.
+    const run = getActiveRun(document) ?? document?.runs.at(-1);
+    const servers = run === undefined ? [] : [...run.voters, ...run.servers];
+    if (scope !== 'run') {
+      const backedUp = (includesBackups && !findSpare(document, self) ? servers : []).filter(
+        (node) => documents.groupOf(self) !== null || this.#backupTabOf(node) === self,
+      );
+      return new Set([...(scope === 'own' ? [self] : []), ...backedUp]);
+    }
+    // Closed tabs are included only while they fit, so that turnover does not make a small room count as large.
+    const tabs = this.#listTabs();
+    const candidates =
+      tabs.length <= maxRoomSizeForClientTraces ? tabs : tabs.filter((tab) => reachability.isPresent(tab));
+    const isSmall = candidates.length <= maxRoomSizeForClientTraces;
+    const showsEveryTab = run && (isSmall || (document?.lesson && run.protocol === 'gossip'));
+    return new Set([self, ...servers, ...(showsEveryTab ? candidates : [])]);
   }
 
   /**
@@ -428,62 +415,9 @@ export class TraceExchange {
 }
 
 /** Returns a value that changes with a node's run, role, epoch, leader or voters. */
-function identifyLeadership(event: TraceEvent): string {
-  if (event.type !== 'state') return '';
-  const { role, epoch, leader, voters } = event.observation;
-  return [event.run, role, epoch, leader, voters].join();
-}
-
-/** The number of messages that each fault has affected at one node, by fault id. */
-type FaultedMessageCountsByFault = { readonly [fault: string]: number };
-
-/** Aggregates the nodes' reports of how many messages each fault has affected. */
-export class FaultedMessageCounter {
-  readonly #countsByNode = new Map<NodeId, FaultedMessageCountsByFault>();
-
-  setCounts(node: NodeId, counts: FaultedMessageCountsByFault): void {
-    this.#countsByNode.set(node, counts);
-  }
-
-  /** Returns the number of messages that a fault has affected across all nodes. */
-  total(fault: string): number {
-    let sum = 0;
-    for (const counts of this.#countsByNode.values()) sum += getOwn(counts, fault) ?? 0;
-    return sum;
-  }
-
-  /** Discards the counts of a tab that the room has forgotten. */
-  forget(node: NodeId): void {
-    this.#countsByNode.delete(node);
-  }
-}
-
-type SummaryContext = {
-  readonly self: NodeId;
-  readonly document: Pick<RoomDocuments, 'ownRun'>;
-  readonly reachability: Pick<Reachability, 'isLargeRoom' | 'tabCount' | 'slowdown'>;
-};
-
-/**
- * Returns the minimum intervals, in real ms, between this node's summaries. A summary is urgent if it reports a
- * change of leadership, and routine if it reports progress or is a repeat.
- */
-function getSummaryIntervals({ self, document, reachability }: SummaryContext): {
-  urgentMs: number;
-  routineMs: number;
-} {
-  if (!reachability.isLargeRoom) return { urgentMs: minSummaryIntervalMs, routineMs: 0 };
-  const servers = document.ownRun?.servers ?? [];
-  const share = (rate: number, senders: number): number =>
-    Math.max(minSummaryIntervalMs, (1_000 * senders) / rate);
-  if (servers.includes(self))
-    return {
-      urgentMs: share(summaryRates.urgent, servers.length),
-      routineMs:
-        reachability.slowdown > 1 ? voterSummaryIntervalMs.overloaded : voterSummaryIntervalMs.normal,
-    };
-  return {
-    urgentMs: share(summaryRates.urgent, reachability.tabCount),
-    routineMs: share(summaryRates.routineByNonVoters, reachability.tabCount),
-  };
+function identifyLeadership(events: readonly TraceEvent[]): string {
+  const states = events.filter((event) => event.type === 'state');
+  return states
+    .map(({ run, observation: { role, epoch, leader, voters } }) => [run, role, epoch, leader, voters])
+    .join();
 }

@@ -61,7 +61,7 @@ function room(
     const emitChunk = (bytes = 1, detail: Uint8Array | null = null): void => {
       number += 1;
       traces.add(id, { incarnation, number, wallMs: number, essential: new Uint8Array(bytes), detail });
-      fetcher.notifyOwnChunk();
+      fetcher.notifySubscribers(id);
     };
     return { traces, followed, fetcher, emitChunk };
   };

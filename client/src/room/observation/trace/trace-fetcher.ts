@@ -1,9 +1,8 @@
 import { KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
 import { Throttle } from '@quorate/runtime/util';
-import { maxRoomSizeForClientTraces } from '../../../api/limits.js';
-import type { TraceScope } from '../../../api/types.js';
+import { encodeTraceEventsUncompressed } from '@quorate/runtime/wire';
 import type { Scheduler } from '../../../net/index.js';
-import { getActiveRun, hashText, type RoomDocument } from '../../state/index.js';
+import { hashText } from '../../state/index.js';
 import {
   encodeChunksAfter,
   encodeTraceRequest,
@@ -13,7 +12,7 @@ import {
   type TraceCursors,
   type TraceMessage,
 } from './trace-messages.js';
-import { TraceQuota, withoutEvents } from './trace-quota.js';
+import { TraceQuota } from './trace-quota.js';
 import { initialTraceCursor, isAfterCursor, type TraceCursor, type TraceStore } from './trace-store.js';
 
 /**
@@ -129,23 +128,14 @@ export class TraceFetcher {
     this.#requestAll();
   }
 
-  /**
-   * Returns how long the fastest subscriber to a node's trace waits between requests, or null if there is no
-   * subscriber.
-   */
-  pollDelayMsFor(node: NodeId): number | null {
-    const rests = [...this.#subscriptions.values()]
-      .filter(({ after }) => after.has(node))
-      .map(({ pollDelayMs }) => pollDelayMs);
-    return rests.length === 0 ? null : Math.min(...rests);
+  /** Returns how long the fastest subscriber to a matching node's trace waits between requests, or infinity without one. */
+  findSubscribersDelayMs(matches: (node: NodeId) => boolean): number {
+    const found = [...this.#subscriptions.values()].filter(({ after }) => [...after.keys()].some(matches));
+    return Math.min(...found.map(({ pollDelayMs }) => pollDelayMs));
   }
 
-  /** Sends this node's new chunk to its subscribers. */
-  notifyOwnChunk(): void {
-    this.#notifySubscribers(this.#context.self);
-  }
-
-  #notifySubscribers(node: NodeId): void {
+  /** Sends a node's new chunks to its subscribers. */
+  notifySubscribers(node: NodeId): void {
     for (const [peer, { after }] of this.#subscriptions) if (after.has(node)) this.#respond(peer);
   }
 
@@ -155,11 +145,8 @@ export class TraceFetcher {
    */
   #pollDelayMs(): number {
     const { pollDelayMs, self } = this.#context;
-    const others = [...this.#subscriptions.values()].filter(({ after }) =>
-      [...after.keys()].some((node) => node !== self),
-    );
-    const first = this.#hasAsked ? [] : [initialPollDelayMs];
-    return Math.min(pollDelayMs(), ...first, ...others.map((subscription) => subscription.pollDelayMs));
+    const subscribersMs = this.findSubscribersDelayMs((node) => node !== self);
+    return Math.min(pollDelayMs(), subscribersMs, ...(this.#hasAsked ? [] : [initialPollDelayMs]));
   }
 
   /**
@@ -202,25 +189,12 @@ export class TraceFetcher {
 
   /** Handles a request or a response, and returns the chunks in it. */
   receive(from: NodeId, frame: Uint8Array): readonly NodeTraceChunk[] {
-    const { self, isKnown, onInvalid } = this.#context;
-    if (!isKnown(from)) {
-      this.#inSyncAtMs.delete(from);
-      return [];
-    }
-    const message = readTraceMessage(frame);
-    if (message instanceof Error) onInvalid(from, message.message);
-    else if (message.type === 'chunks') {
-      const isRequested = message.chunks.every(
-        ({ node }) => this.#requests.get(from)?.nodes.has(node) || (node === self && this.#hasOwnHistory),
-      );
-      if (this.#inSyncAtMs.delete(from) && isRequested && message.removals === this.#removals)
-        this.#inSyncAtMs.set(from, this.#context.scheduler.now());
-      this.#onChunks(
-        from,
-        message.chunks.filter(({ node }) => node === from || message.removals === this.#removals),
-      );
-    } else this.#subscribe(from, message);
-    return 'chunks' in message ? message.chunks : [];
+    const message = this.#context.isKnown(from) ? readTraceMessage(frame) : null;
+    if (message === null) this.noteDiscardedFrame(from);
+    else if (message instanceof Error) this.#context.onInvalid(from, message.message);
+    else if (message.type === 'follow') this.#subscribe(from, message);
+    else this.#onResponse(from, message);
+    return message !== null && 'chunks' in message ? message.chunks : [];
   }
 
   #subscribe(from: NodeId, message: Extract<TraceMessage, { type: 'follow' }>): void {
@@ -249,15 +223,9 @@ export class TraceFetcher {
 
   #respond(peer: NodeId): void {
     const { traces, scheduler, send, isSecret } = this.#context;
-    if (isSecret()) return;
     const subscription = this.#subscriptions.get(peer);
-    if (subscription !== undefined && scheduler.now() - subscription.requestedAtMs > subscriptionTtlMs)
-      return;
-    while (
-      subscription !== undefined &&
-      subscription.credit > 0 &&
-      this.#budget.available(peer, scheduler.now()) >= 1
-    ) {
+    if (subscription === undefined || this.#hasExpired(subscription) || isSecret()) return;
+    while (subscription.credit > 0 && this.#budget.available(peer, scheduler.now()) >= 1) {
       const update = encodeChunksAfter(traces, subscription.after, this.#removals, subscription.detailLimit);
       // Chunks that cannot be sent now go out with the next response.
       if (update === null || !this.#budget.tryConsume(peer, scheduler.now()) || !send(peer, update.frame))
@@ -267,39 +235,42 @@ export class TraceFetcher {
     }
   }
 
-  #onChunks(from: NodeId, sent: readonly NodeTraceChunk[]): void {
-    const { traces, onChunks } = this.#context;
-    const request = this.#requests.get(from);
-    if (request !== undefined) request.credit -= 1;
-    if (request?.credit === 0) this.#requests.delete(from);
-    const [self, incarnation] = [this.#context.self, this.#context.incarnation()];
-    for (const { node, chunk } of sent) {
-      if (node !== self) continue;
-      // A chunk from this page has come back, so all earlier history has been received.
-      if (chunk.incarnation >= incarnation) this.#hasOwnHistory = true;
-      else this.#historyCursor = [chunk.incarnation, chunk.number];
-    }
-    // Ignore chunks that were not requested from this peer, and those that only this tab's node can write.
-    const update = sent
-      .filter(
-        ({ node, chunk }) =>
-          request?.nodes.has(node) === true && (node !== self || chunk.incarnation < incarnation),
-      )
-      .map((each) => this.#applyQuota(from, each))
-      .filter(({ node, chunk, ageMs }) => traces.add(node, chunk, ageMs));
-    for (const each of update) this.#rewindSubscribers(each);
-    for (const { node } of update) if (node !== from) this.forwarded.add(node);
-    for (const node of new Set(update.map((each) => each.node))) this.#notifySubscribers(node);
-    if (update.length > 0) onChunks(update);
-    this.follow();
+  #hasExpired({ requestedAtMs }: Subscription): boolean {
+    return this.#context.scheduler.now() - requestedAtMs > subscriptionTtlMs;
   }
 
-  #applyQuota(from: NodeId, received: NodeTraceChunk): NodeTraceChunk {
-    const { scheduler, onFlood } = this.#context;
-    if (this.#quota.admit(from, received, scheduler.now())) return received;
-    // A forwarded chunk is unsigned, so it proves nothing about its node.
-    if (received.node === from) onFlood(from);
-    return { ...received, chunk: withoutEvents(received.chunk) };
+  #onResponse(from: NodeId, { chunks, removals }: Extract<TraceMessage, { type: 'chunks' }>): void {
+    const { self, scheduler, traces, onChunks, onFlood } = this.#context;
+    const request = this.#requests.get(from);
+    const isRequested = (node: NodeId): boolean => request?.nodes.has(node) === true;
+    const isWanted = chunks.every(({ node }) => isRequested(node) || (node === self && this.#hasOwnHistory));
+    if (this.#inSyncAtMs.delete(from) && isWanted && removals === this.#removals)
+      this.#inSyncAtMs.set(from, scheduler.now());
+    if (request !== undefined) request.credit -= 1;
+    if (request?.credit === 0) this.#requests.delete(from);
+    const stored: NodeTraceChunk[] = [];
+    for (const received of chunks) {
+      let { node, chunk } = received;
+      if (node !== from && removals !== this.#removals) continue;
+      // Only this tab's node writes the chunks of this page. Once one has come back, so has all earlier history.
+      const isOfThisPage = node === self && chunk.incarnation >= this.#context.incarnation();
+      if (isOfThisPage) this.#hasOwnHistory = true;
+      else if (node === self) this.#historyCursor = [chunk.incarnation, chunk.number];
+      if (isOfThisPage || !isRequested(node)) continue;
+      if (!this.#quota.admit(from, received, scheduler.now())) {
+        // A forwarded chunk is unsigned, so it proves nothing about its node.
+        if (node === from) onFlood(from);
+        // An empty placeholder keeps the chunk from being requested again.
+        chunk = { ...chunk, essential: encodeTraceEventsUncompressed([]), detail: null };
+      }
+      if (!traces.add(node, chunk, received.ageMs)) continue;
+      stored.push({ node, chunk });
+      this.#rewindSubscribers({ node, chunk });
+      if (node !== from) this.forwarded.add(node);
+    }
+    for (const node of new Set(stored.map((each) => each.node))) this.notifySubscribers(node);
+    if (stored.length > 0) onChunks(stored);
+    this.follow();
   }
 
   /**
@@ -307,50 +278,38 @@ export class TraceFetcher {
    * still receive it.
    */
   #rewindSubscribers({ node, chunk }: NodeTraceChunk): void {
+    const { self, incarnation } = this.#context;
     const before: TraceCursor = [chunk.incarnation, chunk.number - 1];
     for (const subscription of this.#subscriptions.values()) {
       const sent = subscription.after.get(node);
-      const [incarnation, number] = subscription.ownTraceFrom ?? initialTraceCursor;
+      const had = subscription.ownTraceFrom ?? initialTraceCursor;
       // A neighbour that followed this node's previous page already has the history that this page is fetching.
-      const isKnown =
-        node === this.#context.self &&
-        incarnation < this.#context.incarnation() &&
-        !isAfterCursor(chunk, { incarnation, number });
+      const isKnown = node === self && had[0] < incarnation() && !isAfterCursor(chunk, had);
       if (sent !== undefined && !isKnown)
         subscription.after = new Map(subscription.after).set(node, earlier(before, sent));
     }
   }
 
+  /** Requests the traces that this page needs itself, and those that it forwards to neighbours. */
   #requestAll(): void {
-    const { nextHopTo } = this.#context;
+    const { self, followed, nextHopTo } = this.#context;
+    const needed = new Set(followed()).add(self);
+    const wanted = new Set<NodeId>();
+    for (const [peer, subscription] of this.#subscriptions) {
+      if (this.#hasExpired(subscription)) this.#subscriptions.delete(peer);
+      else for (const node of subscription.after.keys()) if (node !== peer) wanted.add(node);
+    }
     const byNextHop = new Map<NodeId, Set<NodeId>>();
-    for (const [node, askers] of this.#wanted()) {
-      const nextHop = nextHopTo(node);
-      // Do not ask a neighbour that is asking this tab for the same trace. Their views of the links briefly
-      // differ.
-      if (nextHop === null || askers?.has(nextHop) === true) continue;
+    for (const node of new Set([...wanted, ...needed])) {
+      const nextHop = node === self && this.#hasOwnHistory ? null : nextHopTo(node);
+      if (nextHop === null) continue;
+      // Two tabs whose views of the links briefly differ must not forward a trace to each other. A neighbour that asks
+      // for its own history is still the source of its trace.
+      if (!needed.has(node) && nextHop !== node && this.#subscriptions.get(nextHop)?.after.has(node))
+        continue;
       byNextHop.set(nextHop, (byNextHop.get(nextHop) ?? new Set()).add(node));
     }
     for (const [peer, nodes] of byNextHop) this.#request(peer, nodes);
-  }
-
-  /**
-   * Returns the nodes whose traces this tab must fetch. Each maps to the neighbours that asked for the trace,
-   * or to null if this page needs it itself.
-   */
-  #wanted(): ReadonlyMap<NodeId, Set<NodeId> | null> {
-    const { self, followed, scheduler } = this.#context;
-    const wanted = new Map<NodeId, Set<NodeId> | null>();
-    for (const [peer, { after, requestedAtMs }] of this.#subscriptions) {
-      // A neighbour that asks for its own history must still be asked for its trace on behalf of others.
-      const nodes = [...after.keys()].filter((node) => node !== peer);
-      if (scheduler.now() - requestedAtMs > subscriptionTtlMs) this.#subscriptions.delete(peer);
-      else for (const node of nodes) wanted.set(node, (wanted.get(node) ?? new Set()).add(peer));
-    }
-    for (const node of followed()) wanted.set(node, null);
-    if (this.#hasOwnHistory) wanted.delete(self);
-    else wanted.set(self, null);
-    return wanted;
   }
 
   #request(peer: NodeId, nodes: ReadonlySet<NodeId>): void {
@@ -380,39 +339,5 @@ function creditFor(pollDelayMs: number): number {
 }
 
 function earlier(one: TraceCursor, other: TraceCursor): TraceCursor {
-  const [incarnation, number] = other;
-  return isAfterCursor({ incarnation: one[0], number: one[1] }, { incarnation, number }) ? other : one;
-}
-
-type TraceSubscriptionInputs = {
-  readonly document: RoomDocument | null;
-  readonly self: NodeId;
-  readonly shown: TraceScope;
-  /**
-   * Returns whether this tab keeps a backup of the node's trace, to serve to others if the node's tab closes.
-   */
-  readonly isBackedUpHere: (node: NodeId) => boolean;
-  /** All tabs that have been in the room or, in a group's activity, the group's members. */
-  readonly tabs: readonly NodeId[];
-  readonly isPresent: (node: NodeId) => boolean;
-};
-
-/**
- * Returns the nodes whose trace events this page subscribes to. These are the nodes that it displays, and the
- * servers whose traces it backs up in case their tabs close.
- */
-export function selectNodesToSubscribeTo(inputs: TraceSubscriptionInputs): ReadonlySet<NodeId> {
-  const { document, self, shown, isBackedUpHere, tabs, isPresent } = inputs;
-  // The room's last run is not shown while its groups work.
-  if (document?.groupWork?.assignment && document.group === undefined) return new Set();
-  // A run that has just ended is still shown.
-  const run = getActiveRun(document) ?? document?.runs.at(-1);
-  const servers = run === undefined ? [] : [...run.voters, ...run.servers];
-  if (shown !== 'run')
-    return new Set([...(shown === 'own' ? [self] : []), ...servers.filter(isBackedUpHere)]);
-  // Closed tabs are included only while they fit, so that turnover does not make a small room count as large.
-  const candidates = tabs.length <= maxRoomSizeForClientTraces ? tabs : tabs.filter(isPresent);
-  const isSmall = candidates.length <= maxRoomSizeForClientTraces;
-  const showsEveryTab = run && (isSmall || (document?.lesson && run.protocol === 'gossip'));
-  return new Set([self, ...servers, ...(showsEveryTab ? candidates : [])]);
+  return (one[0] - other[0] || one[1] - other[1]) > 0 ? other : one;
 }

@@ -29,18 +29,29 @@ const maxChunks = 1_024;
  */
 const responseBytes = 48 * 1024;
 
-const wallMs = v.pipe(v.number(), v.finite());
-const ChunkSchema = v.tuple([
-  NodeIdSchema,
-  CounterSchema,
-  CounterSchema,
-  wallMs,
-  v.instance(Uint8Array),
-  v.nullable(v.instance(Uint8Array)),
-  /** The chunk's age in ms. */
-  v.optional(CounterSchema, 0),
-  v.nullish(RunIdSchema),
-]);
+/** A chunk, with its node and its age in ms. Its events are copied, because a view would keep the whole frame in memory. */
+const ChunkSchema = v.pipe(
+  v.tuple([
+    NodeIdSchema,
+    CounterSchema,
+    CounterSchema,
+    v.pipe(v.number(), v.finite()),
+    v.instance(Uint8Array),
+    v.nullable(v.instance(Uint8Array)),
+    v.optional(CounterSchema, 0),
+    v.nullish(RunIdSchema),
+  ]),
+  v.transform(([node, incarnation, number, wallMs, essential, detail, ageMs, run]): NodeTraceChunk => {
+    const events = { essential: essential.slice(), detail: detail?.slice() ?? null };
+    return { node, ageMs, chunk: { incarnation, number, wallMs, run: run ?? undefined, ...events } };
+  }),
+);
+
+const CursorsSchema = v.pipe(
+  v.array(v.tuple([NodeIdSchema, CounterSchema, CounterSchema])),
+  v.maxLength(maxNodes),
+  v.transform((cursors): TraceCursors => new Map(cursors.map(([node, ...cursor]) => [node, cursor]))),
+);
 
 const TraceMessageSchema = v.variant('type', [
   /**
@@ -50,7 +61,7 @@ const TraceMessageSchema = v.variant('type', [
   v.object({
     type: v.literal('follow'),
     pollDelayMs: v.pipe(CounterSchema, v.maxValue(maxPollDelayMs)),
-    after: v.pipe(v.array(v.tuple([NodeIdSchema, CounterSchema, CounterSchema])), v.maxLength(maxNodes)),
+    after: CursorsSchema,
     /** True if the sender has discarded no response, so that those still in transit need not be repeated. */
     isRenewal: v.optional(v.boolean(), false),
   }),
@@ -66,23 +77,12 @@ const FrameSchema = v.tuple([v.literal(controlPlaneVersion), TraceMessageSchema]
 
 export type TraceCursors = ReadonlyMap<NodeId, TraceCursor>;
 export type NodeTraceChunk = { readonly node: NodeId; readonly chunk: TraceChunk; readonly ageMs?: number };
-export type TraceMessage =
-  | {
-      readonly type: 'follow';
-      readonly pollDelayMs: number;
-      readonly after: TraceCursors;
-      readonly isRenewal: boolean;
-    }
-  | { readonly type: 'chunks'; readonly removals: number; readonly chunks: readonly NodeTraceChunk[] };
+export type TraceMessage = v.InferOutput<typeof TraceMessageSchema>;
 
 export function encodeTraceRequest(after: TraceCursors, pollDelayMs: number, isRenewal = false): Uint8Array {
-  const places = [...after]
-    .slice(0, maxNodes)
-    .map(([node, [incarnation, number]]) => [node, incarnation, number]);
+  const places = [...after].slice(0, maxNodes).map(([node, cursor]) => [node, ...cursor]);
   return encodeValue([controlPlaneVersion, { type: 'follow', pollDelayMs, after: places, isRenewal }]);
 }
-
-export type TraceChunkResponse = { readonly frame: Uint8Array; readonly upTo: TraceCursors };
 
 /**
  * Encodes a response with the next trace chunks after the reader's positions, and returns it with the new
@@ -93,24 +93,15 @@ export function encodeChunksAfter(
   after: TraceCursors,
   removals = 0,
   detailLimit = Number.POSITIVE_INFINITY,
-): TraceChunkResponse | null {
+): { readonly frame: Uint8Array; readonly upTo: TraceCursors } | null {
   const chunks: unknown[] = [];
   const upTo = new Map(after);
   let bytes = 0;
   for (const { node, chunk } of interleaveChunks(traces, after, detailLimit)) {
     if (bytes > responseBytes || chunks.length >= maxChunks) break;
     bytes += getChunkBytes(chunk);
-    const { incarnation, number, essential, detail, run = null } = chunk;
-    chunks.push([
-      node,
-      incarnation,
-      number,
-      chunk.wallMs,
-      essential,
-      detail,
-      traces.getAgeMs(node, chunk),
-      run,
-    ]);
+    const { incarnation, number, wallMs, essential, detail, run = null } = chunk;
+    chunks.push([node, incarnation, number, wallMs, essential, detail, traces.getAgeMs(node, chunk), run]);
     upTo.set(node, [incarnation, number]);
   }
   if (chunks.length === 0) return null;
@@ -145,30 +136,12 @@ function interleaveChunks(
 export function readTraceMessage(frame: Uint8Array): TraceMessage | Error {
   try {
     const [, message] = v.parse(FrameSchema, decodeValue(frame), { abortEarly: true });
-    if (message.type === 'follow')
-      return {
-        ...message,
-        after: new Map(message.after.map(([node, incarnation, number]) => [node, [incarnation, number]])),
-      };
-    const chunks = message.chunks.map(
-      ([node, incarnation, number, writtenMs, essential, detail, ageMs, run]) => ({
-        node,
-        ageMs,
-        // A view would keep the whole frame in memory.
-        chunk: {
-          incarnation,
-          number,
-          wallMs: writtenMs,
-          run: run ?? undefined,
-
-          essential: essential.slice(),
-          detail: detail?.slice() ?? null,
-        },
-      }),
-    );
-    const bytesBeforeLast = chunks.slice(0, -1).reduce((sum, { chunk }) => sum + getChunkBytes(chunk), 0);
+    if (message.type === 'follow') return message;
+    const bytesBeforeLast = message.chunks
+      .slice(0, -1)
+      .reduce((sum, { chunk }) => sum + getChunkBytes(chunk), 0);
     if (bytesBeforeLast > responseBytes) return new WireError('oversized', 'the trace response is too large');
-    return { ...message, chunks };
+    return message;
   } catch (error) {
     if (error instanceof v.ValiError || error instanceof WireError) return error;
     throw error;

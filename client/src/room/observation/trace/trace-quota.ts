@@ -1,6 +1,4 @@
 import { KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
-import { encodeTraceEventsUncompressed } from '@quorate/runtime/wire';
-import type { TraceChunk } from '../../../node/index.js';
 import type { NodeTraceChunk } from './trace-messages.js';
 import { getChunkBytes, getInflatedChunkBytes } from './trace-store.js';
 
@@ -33,11 +31,6 @@ export class TraceQuota {
       this.#received.tryConsume(key, nowMs, bytes)
     );
   }
-}
-
-/** Returns a placeholder for a refused chunk, which keeps it from being requested again. */
-export function withoutEvents(chunk: TraceChunk): TraceChunk {
-  return { ...chunk, essential: encodeTraceEventsUncompressed([]), detail: null };
 }
 
 /** The fixed cost of a frame and of each chunk's header, in bytes, and the cost of each byte outside the chunks. */

@@ -25,8 +25,7 @@ test('a trace chunk that arrives out of order is read exactly once', () => {
       detail: null,
     };
     traces.add('n', chunk);
-    reader.readLate([{ node: 'n', chunk }]);
-    reader.readNew();
+    reader.readFetched([{ node: 'n', chunk }]);
   };
   for (const [i, incarnation] of [2, 5, 1, 3].entries()) {
     take(incarnation);

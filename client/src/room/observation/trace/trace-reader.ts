@@ -25,6 +25,8 @@ const bytesPerNodeAndTurn = 512 * 1024;
  */
 const pauseMs = 100;
 const maxWaitMs = 2_000;
+/** A batch of chunks that covers more time than this is a backlog rather than live events. */
+const backlogThresholdMs = 2_000;
 /** Limits the number of pauses, so that a node cannot delay all traces by backdating its chunks. */
 const pauseLimits = { burst: 60, perSecond: 0.5 } as const;
 
@@ -56,30 +58,22 @@ export class TraceReader {
     this.#context = context;
   }
 
-  /**
-   * Decodes newly stored trace chunks. Set `isBacklog` for old chunks: decoding then waits briefly, because
-   * more old chunks may be on their way.
-   */
-  readNew(isBacklog = false): void {
-    const now = this.#context.scheduler.now();
-    if (isBacklog && this.#pauses.available(now) >= 1) {
+  /** Decodes chunks that have just been fetched. After a backlog it waits briefly, because more may be on its way. */
+  readFetched(chunks: readonly NodeTraceChunk[]): void {
+    for (const each of chunks) if (this.#hasPassed(each)) this.#readChunk(each);
+    const [now, times] = [this.#context.scheduler.now(), chunks.map(({ chunk }) => chunk.wallMs)];
+    if (Math.max(...times) - Math.min(...times) > backlogThresholdMs && this.#pauses.available(now) >= 1) {
       this.#backlogArrivedMs = now;
       this.#waitsSinceMs ??= now;
     }
+    this.readNew();
+  }
+
+  /** Decodes the stored chunks that follow the read positions. */
+  readNew(): void {
     if (this.#isDue) return;
     if (this.#waitsSinceMs === null) this.#readSome();
     else this.#later(pauseMs);
-  }
-
-  /**
-   * Reads those of the given chunks that arrived late, after the reader had already passed their position.
-   */
-  readLate(chunks: readonly NodeTraceChunk[]): void {
-    const isLate = ({ node, chunk }: NodeTraceChunk): boolean => {
-      const [incarnation, number] = this.#read.get(node) ?? initialTraceCursor;
-      return !isAfterCursor(chunk, { incarnation, number });
-    };
-    for (const each of chunks.filter(isLate)) this.#readChunk(each);
   }
 
   /** Discards the read position in the trace of a tab that is no longer listed in the room. */
@@ -90,12 +84,15 @@ export class TraceReader {
 
   /** Prepares to read a new copy of a node's stored trace, without repeating the chunks that were already decoded. */
   rewind(node: NodeId): void {
-    const [incarnation, number] = this.#read.get(node) ?? initialTraceCursor;
     const read = this.#context.traces
       .after(node, initialTraceCursor)
-      .filter((chunk) => !isAfterCursor(chunk, { incarnation, number }));
+      .filter((chunk) => this.#hasPassed({ node, chunk }));
     this.#decoded.set(node, new Set([...(this.#decoded.get(node) ?? []), ...read.map(identifyChunk)]));
     this.#read.delete(node);
+  }
+
+  #hasPassed({ node, chunk }: NodeTraceChunk): boolean {
+    return !isAfterCursor(chunk, this.#read.get(node) ?? initialTraceCursor);
   }
 
   #later(ms: number): void {
@@ -140,30 +137,25 @@ export class TraceReader {
   #readChunk({ node, chunk }: NodeTraceChunk): void {
     if (this.#decoded.get(node)?.has(identifyChunk(chunk)) === true) return;
     const { onEvents, onInvalid } = this.#context;
-    const parts = [chunk.essential, chunk.detail].map((part) => (part === null ? [] : eventsIn(part)));
-    const bad = parts.find((part) => part instanceof Error);
-    if (bad !== undefined) onInvalid(node, bad.message);
-    const events = parts.flatMap((part) => (part instanceof Error ? [] : part));
-    onEvents(
-      node,
-      events.sort((a, b) => seqOf(a) - seqOf(b)),
-    );
+    let reason: string | undefined;
+    const events = [chunk.essential, chunk.detail].flatMap((part) => {
+      try {
+        return part === null ? [] : decodeTraceEvents(part, maxInflatedBytes);
+      } catch (error) {
+        if (!(error instanceof WireError)) throw error;
+        reason ??= error.message;
+        return [];
+      }
+    });
+    if (reason !== undefined) onInvalid(node, reason);
+    events.sort((a, b) => seqOf(a) - seqOf(b));
+    onEvents(node, events);
   }
 }
 
 /** Includes the time, because a forwarder can predict the numbers of future chunks. */
 function identifyChunk({ incarnation, number, wallMs }: NodeTraceChunk['chunk']): string {
   return `${incarnation} ${number} ${wallMs}`;
-}
-
-/** Decodes serialized trace events, without validating them. */
-function eventsIn(part: Uint8Array): readonly unknown[] | Error {
-  try {
-    return decodeTraceEvents(part, maxInflatedBytes);
-  } catch (error) {
-    if (error instanceof WireError) return error;
-    throw error;
-  }
 }
 
 function seqOf(event: unknown): number {

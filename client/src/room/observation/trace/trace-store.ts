@@ -35,78 +35,73 @@ export type TraceCursor = readonly [incarnation: number, number: number];
 
 export const initialTraceCursor: TraceCursor = [0, 0];
 
+export function isAfterCursor(chunk: TraceChunk, [incarnation, number]: TraceCursor): boolean {
+  return (chunk.incarnation - incarnation || chunk.number - number) > 0;
+}
+
 /** The retained part of one node's trace. */
 class NodeTrace {
   /** How far the node's clock is ahead of this tab's, in ms, assuming that the fastest chunk had no delay. */
   clockOffsetMs = Number.NEGATIVE_INFINITY;
-  readonly #chunks: TraceChunk[] = [];
+  readonly chunks: TraceChunk[] = [];
   #essentialBytes = 0;
   #detailBytes = 0;
   /** Chunks before this index have had their non-essential events (`detail`) dropped to save memory. */
   #firstDetailedIndex = 0;
-
-  get newest(): TraceCursor {
-    const last = this.#chunks.at(-1);
-    return last === undefined ? initialTraceCursor : [last.incarnation, last.number];
-  }
 
   /**
    * Inserts a chunk in order. Returns false if it is a duplicate, or if it is so old that only its essential
    * events would be kept and it has none.
    */
   add(given: TraceChunk, maxBytes: number): boolean {
-    const at = this.#indexAfter(given);
-    const before = this.#chunks[at - 1];
+    const at = this.indexAfter([given.incarnation, given.number]);
+    const before = this.chunks[at - 1];
     if (before?.incarnation === given.incarnation && before.number === given.number) return false;
     const isOld = at < this.#firstDetailedIndex;
     if (isOld && !hasEssentialEvents(given)) return false;
     const chunk = isOld ? withoutDetail(given) : given;
     if (isOld) this.#firstDetailedIndex += 1;
-    this.#chunks.splice(at, 0, chunk);
+    this.chunks.splice(at, 0, chunk);
     this.#essentialBytes += chunk.essential.length + chunkOverheadBytes;
     this.#detailBytes += chunk.detail?.length ?? 0;
-    while (this.#detailBytes > maxDetailBytes && this.#firstDetailedIndex < this.#chunks.length - 1)
+    while (this.#detailBytes > maxDetailBytes && this.#firstDetailedIndex < this.chunks.length - 1)
       this.#dropDetail();
     // Evict in large batches; shifting once per chunk would take quadratic time.
     if (this.#essentialBytes > maxBytes) this.#cut(maxBytes / 2);
     return true;
   }
 
-  after([incarnation, number]: TraceCursor): readonly TraceChunk[] {
-    return this.#chunks.slice(this.#indexAfter({ incarnation, number }));
-  }
-
   /**
    * Returns the index of the first trace chunk after the given position. It searches from the end, where the
    * position usually is.
    */
-  #indexAfter({ incarnation, number }: Pick<TraceChunk, 'incarnation' | 'number'>): number {
-    return this.#chunks.findLastIndex((chunk) => !isAfterCursor(chunk, { incarnation, number })) + 1;
+  indexAfter(cursor: TraceCursor): number {
+    return this.chunks.findLastIndex((chunk) => !isAfterCursor(chunk, cursor)) + 1;
   }
 
   #dropDetail(): void {
-    const chunk = this.#chunks[this.#firstDetailedIndex];
+    const chunk = this.chunks[this.#firstDetailedIndex];
     if (chunk === undefined) return;
     this.#detailBytes -= chunk.detail?.length ?? 0;
-    this.#chunks[this.#firstDetailedIndex] = withoutDetail(chunk);
+    this.chunks[this.#firstDetailedIndex] = withoutDetail(chunk);
     // Most chunks are now empty. The newest such chunk stays, so that `add` recognises earlier ones as old.
-    const previous = this.#chunks[this.#firstDetailedIndex - 1];
+    const previous = this.chunks[this.#firstDetailedIndex - 1];
     if (previous === undefined || hasEssentialEvents(previous)) this.#firstDetailedIndex += 1;
     else {
-      this.#chunks.splice(this.#firstDetailedIndex - 1, 1);
+      this.chunks.splice(this.#firstDetailedIndex - 1, 1);
       this.#essentialBytes -= previous.essential.length + chunkOverheadBytes;
     }
   }
 
   #cut(maxBytes: number): void {
     let gone = 0;
-    for (const { essential, detail } of this.#chunks) {
+    for (const { essential, detail } of this.chunks) {
       if (this.#essentialBytes <= maxBytes) break;
       this.#essentialBytes -= essential.length + chunkOverheadBytes;
       this.#detailBytes -= detail?.length ?? 0;
       gone += 1;
     }
-    this.#chunks.splice(0, gone);
+    this.chunks.splice(0, gone);
     this.#firstDetailedIndex = Math.max(0, this.#firstDetailedIndex - gone);
   }
 }
@@ -179,25 +174,18 @@ export class TraceStore {
   }
 
   newest(node: NodeId): TraceCursor {
-    return this.#traces.get(node)?.newest ?? initialTraceCursor;
+    const last = this.#traces.get(node)?.chunks.at(-1);
+    return last === undefined ? initialTraceCursor : [last.incarnation, last.number];
   }
 
   /** Returns the stored chunks of a node's trace that come after the cursor. */
   after(node: NodeId, cursor: TraceCursor): readonly TraceChunk[] {
-    return this.#traces.get(node)?.after(cursor) ?? [];
+    const trace = this.#traces.get(node);
+    return trace?.chunks.slice(trace.indexAfter(cursor)) ?? [];
   }
 
   /** Discards the trace of a tab that is no longer listed in the room. */
   forget(node: NodeId): void {
     this.#traces.delete(node);
   }
-}
-
-type ChunkPosition = Pick<TraceChunk, 'incarnation' | 'number'>;
-
-export function isAfterCursor(one: ChunkPosition, other: ChunkPosition): boolean {
-  return (
-    one.incarnation > other.incarnation ||
-    (one.incarnation === other.incarnation && one.number > other.number)
-  );
 }

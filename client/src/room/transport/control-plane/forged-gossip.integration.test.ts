@@ -33,7 +33,7 @@ test('a relay cannot forge a voter’s tally or a document in another tab’s na
   await sim.waitFor(host.quorate.broadcast('pizza'));
   sim.advance(3_000);
   const before = getLatestMessageCounts(ada.quorate.status().nodes);
-  const state = ada.room.trace.summaries.events().findLast(({ node }) => node === host.id);
+  const state = ada.room.nodes.read(ada.room.runInView?.id).get(host.id)?.summary;
   if (state?.type !== 'state' || host.version === null) expect.fail();
   const observation = { ...state.observation, commitIndex: 999, lastIndex: 999 };
   const events = [{ ...state, tally: [['broccoli', 100]], observation }];
