@@ -10,6 +10,10 @@ export function findGroupOf(groups: readonly Group[], node: string): Group | und
   return groups.find(({ members }) => members.includes(node));
 }
 
+export function listSeated(work: GroupWork | null | undefined): string[] {
+  return work?.groups.flatMap(({ members }) => members) ?? [];
+}
+
 /** Returns whether the room is one group that includes the host, as "Start a cluster" creates it. */
 export function formsStudyGroup(work: GroupWork | null | undefined): boolean {
   return work?.includesHost === true && work.groups.length <= 1;

@@ -5,6 +5,7 @@ export {
   assignUniqueNames,
   checkDisplayName,
   chooseActingTabs,
+  emptyStoredMembers,
   StoredMembersSchema,
   type StoredTab,
   StoredTabSchema,

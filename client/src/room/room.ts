@@ -374,7 +374,7 @@ export class Room {
     const { controlPlane } = this.#components;
     this.#components.saver.save();
     // A tab that has just been appointed co-host has not recorded the members yet.
-    if (this.admitted.seen.length === 0) this.addAdmitted(this.reachability.members);
+    if (this.admitted.seen.members.length === 0) this.addAdmitted(this.reachability.members);
     this.admission.adopt(version.policy);
     controlPlane.followScope();
     for (const peer of version.document.removed) {

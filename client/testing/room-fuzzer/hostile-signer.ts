@@ -8,6 +8,7 @@ import {
 } from '@quorate/protocols/core';
 import { deriveNodeId, type Ticket } from '@quorate/runtime/wire';
 import * as v from 'valibot';
+import { moveToGroup } from '../../src/api/assign-seats.js';
 import { Listeners } from '../../src/net/index.js';
 import { type RoomDocument, RoomDocumentSchema } from '../../src/room/state/document/document.js';
 import { signNextDocumentVersion } from '../../src/room/state/document/sign-document.js';
@@ -88,6 +89,7 @@ export class HostileSigner {
       () => this.#forge('mutates', (document) => this.#mutate(document)),
       () => this.#pad(),
       () => this.#bringExtraKey(),
+      () => this.#forge('records', (document) => this.#falsifyEntry(document)),
       () => `replays a version ${this.#spread(this.#pick(this.versions))}`,
       () => this.#replayFrame(),
     ];
@@ -198,6 +200,20 @@ export class HostileSigner {
       changed.push(`${path.join('.')}=${JSON.stringify(read(valid, path))?.slice(0, 30)}`);
     }
     return [changed.join(' '), mutated];
+  }
+
+  /** Unseats another tab, and records it as a spare or as a replaced key. */
+  #falsifyEntry(document: RoomDocument): [string, RoomDocument] {
+    const { groupWork: work, spares, replaced, removed } = document;
+    const { id: node, name } = this.#pick(this.#sim.tabs.slice(1).filter((tab) => tab !== this.#tab));
+    const other = this.#pick([this.#tab.id, this.#pick(this.#listIds())]);
+    const [what, fields] = this.#pick<[string, Partial<RoomDocument>]>([
+      ['a spare', { spares: [...spares, { node, holder: other, slot: 0 }] }],
+      ['replaced', { replaced: [...replaced, { node, by: other }] }],
+      ['replaced and revoked', { replaced: [...replaced, { node, by: other }], removed: [...removed, node] }],
+    ]);
+    const groupWork = work && { ...work, groups: moveToGroup(work.groups, node, null) };
+    return [`${name} as ${what}`, { ...document, ...fields, groupWork }];
   }
 
   #samplePath(value: unknown): Path {

@@ -419,8 +419,8 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/state/changes/admission-changes',
-        find: 'startEpoch(document, []), listed: without(change.admitted, removed),',
-        replace: 'startEpoch(document, change.admitted),',
+        find: 'startEpoch(document, []), listed: without(admitted, removed),',
+        replace: 'startEpoch(document, admitted),',
       },
     ],
     maxSeeds: 500,

@@ -2,6 +2,7 @@ import { nextBoolean, nextInt, pickRandom, type RandomState, seedRandom } from '
 import { haveSameRules, isTicketRevoked, type RoomPolicy } from '@quorate/runtime/wire';
 import { QuorateError } from '../../src/api/error.js';
 import { maxGroupMembers } from '../../src/api/seating.js';
+import { listDistrusted } from '../../src/room/state/document/replaced-keys.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { options, toViolation, ViolationError } from './group-fuzzer.js';
@@ -151,13 +152,26 @@ class SignerFuzzer {
     const { members } = host.quorate;
     if (this.#role === 'co-host') await this.#require('dismiss', () => members.dismiss(this.#eve.id));
     // The host's tab removes a co-host by itself if the document reports its key as replaced.
-    if (!host.room.document?.removed.includes(this.#eve.id))
-      await this.#require('remove', () => members.remove(this.#eve.id));
+    const isReplaced = host.room.document?.removed.includes(this.#eve.id) === true;
+    if (!isReplaced) await this.#require('remove', () => members.remove(this.#eve.id));
+    // Without a teacher, that cannot be told from a friend's return with a new key. See SECURITY.md.
+    if (!isReplaced || this.#role !== 'friend') this.#checkEntries();
     // A co-host can unlock the room until it is dismissed.
     if (this.#role !== 'student' || !host.quorate.room().locked)
       await this.#require('lock', () => members.lock());
     const { id } = this.#secondTab;
     if (host.room.admitted.listIds().includes(id)) await this.#require('remove', () => members.remove(id));
+  }
+
+  /** No correct member has a spare or a new key here, so any such entry is Eve's. */
+  #checkEntries(): void {
+    const { spares = [], removed = [] } = this.sim.host.room.document ?? {};
+    const distrusted = listDistrusted(this.sim.host.room.document);
+    const fail = (reason: string): never => {
+      throw new ViolationError({ invariant: 'room-recovers', reason });
+    };
+    if (spares.length > 0) fail('a false spare has outlasted the dismissal');
+    if (!removed.every((node) => distrusted.includes(node))) fail('a removed key is still trusted');
   }
 
   async #require(what: string, call: () => Promise<unknown>): Promise<void> {

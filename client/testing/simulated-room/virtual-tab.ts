@@ -8,6 +8,7 @@ import {
   isTicketRevoked,
   type Ticket,
 } from '@quorate/runtime/wire';
+import { QuorateError } from '../../src/api/error.js';
 import type { Mesh } from '../../src/net/index.js';
 import type { StoredKeys } from '../../src/node/keys/index.js';
 import { createCommands } from '../../src/room/api/commands.js';
@@ -17,6 +18,7 @@ import {
   emptyByzantineRecords,
   emptyStoredAnswers,
   emptyStoredGroups,
+  emptyStoredMembers,
   emptyStoredRecovery,
   type PersistedRoomState,
   Quorate,
@@ -24,6 +26,7 @@ import {
   type RoomDocumentVersion,
   type Signer,
   type StoredTab,
+  spareNames,
 } from '../../src/room/index.js';
 import type { SpareLaunch } from '../../src/room/room-options.js';
 import { signFirstDocumentVersion } from '../../src/room/state/document/sign-document.js';
@@ -44,7 +47,7 @@ const noSecrets = {
   answers: emptyStoredAnswers,
   groups: emptyStoredGroups,
   recovery: emptyStoredRecovery,
-  admitted: [],
+  admitted: emptyStoredMembers,
 };
 /** Interval at which a tab that has not been admitted applies again. */
 const applicationRetryMs = 1_000;
@@ -111,6 +114,8 @@ export class VirtualTab {
     noSecrets;
   #credentials: Credentials | null = null;
   #cancelApplication = (): void => undefined;
+  /** Set if this is a spare node. */
+  #launch: SpareLaunch | null = null;
   #generation = 0;
   #profiles = 1;
   #clockOffsetMs = 0;
@@ -120,7 +125,6 @@ export class VirtualTab {
    */
   #previousPage: OpenPage | null = null;
   #haltedAtMs = Number.POSITIVE_INFINITY;
-  #isSpare = false;
 
   constructor(name: string, environment: SimulationEnvironment, isWatching = false) {
     this.name = name;
@@ -190,7 +194,8 @@ export class VirtualTab {
   }
 
   get #applicant(): Applicant {
-    return { nodeId: this.id, name: this.name, watch: this.isWatching };
+    const name = spareNames[this.#launch?.slot ?? -1] ?? this.name;
+    return { nodeId: this.id, name, watch: this.isWatching };
   }
 
   /** Returns the stored credentials if they are valid, and otherwise applies for a ticket. Returns null if refused. */
@@ -355,11 +360,12 @@ export class VirtualTab {
     return [...this.spares.values()].filter(({ isOpen }) => isOpen);
   }
 
-  #launchSpare({ slot, register, onEnd }: SpareLaunch, scheduler: SimulatedPageScheduler): () => void {
+  #launchSpare(launch: SpareLaunch, scheduler: SimulatedPageScheduler): () => void {
+    const { slot, register, onEnd } = launch;
     const spare =
       this.spares.get(slot) ?? new VirtualTab(`${this.id.slice(0, 8)} ${slot}`, this.#environment);
     this.spares.set(slot, spare);
-    spare.#isSpare = true;
+    spare.#launch = launch;
     let isStopped = false;
     scheduler.soon(() => {
       if (spare.isOpen) spare.kill();
@@ -390,7 +396,8 @@ export class VirtualTab {
     this.#environment.onExpired?.(this);
     this.#end(page, false);
     for (const connection of page.connections) connection.destroy();
-    this.open();
+    if (this.#launch === null) this.open();
+    else this.#launch.onEnd(new QuorateError('not-in-room', 'Its ticket has expired.'));
   }
 
   #isSuperseded(scheduler: SimulatedPageScheduler): boolean {
@@ -459,7 +466,7 @@ export class VirtualTab {
       identity: ports.createIdentity(),
       code,
       signer: this.isWatching ? null : ports.createSigner(),
-      browser: this.#isSpare ? '' : 'Chrome/laptop',
+      browser: this.#launch ? '' : 'Chrome/laptop',
       launchSpare: this.#environment.hasSpares ? (launch) => this.#launchSpare(launch, scheduler) : null,
       page,
       admission: ports.admission,

@@ -61,7 +61,11 @@ export function recordAttendance(attendance: Attendance): void {
 }
 
 function replaceKey({ activities, participation }: ClassRecord, former: string, current: string): void {
-  for (const seat of activities.flatMap(({ seats }) => seats)) if (seat.node === former) seat.node = current;
+  // The former key keeps its seats too, because it counts as removed if the replacement turns out to be forged.
+  for (const { seats } of activities)
+    for (const { group } of seats.filter(({ node }) => node === former))
+      if (!seats.some((seat) => seat.node === current && seat.group === group))
+        seats.push({ node: current, group });
   const { students, latest } = participation;
   const [student, duplicate] = [former, current].map((key) => students.find(({ id }) => id === key));
   if (student === undefined) return;

@@ -1,4 +1,3 @@
-import { signalingLimits } from '@quorate/runtime/wire';
 import { QuorateError } from '../../api/error.js';
 import type { MembersApi, TabInfo } from '../../api/types.js';
 import { checkDisplayName, normalizeNameForComparison } from '../members/index.js';
@@ -26,32 +25,20 @@ export function createMembersApi(preconditions: RoomApiPreconditions): Omit<Memb
       await change({ kind: 'appoint', node: preconditions.requireTab(node) });
     },
     dismiss: async (node) =>
-      change({
-        kind: 'dismiss',
-        node: requireMember(node),
-        admitted: requireSigner().admitted.listIds(),
-      }),
+      change({ kind: 'dismiss', node: requireMember(node), ...requireSigner().admitted.listVerified() }),
     rename: async (node, given) => {
       const name = checkDisplayName(given);
       assertNameIsFree(preconditions.requireRoom().info().tabs, node, name);
       await change({ kind: 'rename', node: preconditions.requireTab(node), name });
     },
     remove: async (given) => {
-      const room = requireSigner();
-      const { document, admitted, admission } = room;
+      const { document, admitted } = requireSigner();
       const nodes = [given]
         .flat()
         // The student may have changed keys since the teacher selected them.
         .map((node) => (document?.removed.includes(node) ? getCurrentKey(document, node) : node))
         .map(requireMember);
-      // A co-host could have recorded a second key as someone else's spare, which no list of members shows.
-      const hasCoHost = nodes.some((node) => admission.policy.coHostList.coHosts.includes(node));
-      const all = [...new Set([...(hasCoHost ? listIdleSpares(room) : []), ...nodes])];
-      await change({
-        kind: 'remove',
-        nodes: all.slice(-signalingLimits.maxMembers),
-        admitted: admitted.listIds(),
-      });
+      await change({ kind: 'remove', nodes: [...new Set(nodes)], ...admitted.listVerified() });
     },
     admit: async (node) => {
       if (
@@ -64,11 +51,6 @@ export function createMembersApi(preconditions: RoomApiPreconditions): Omit<Memb
     },
     readmit: async (node) => change({ kind: 'admit', node: preconditions.requireRemovedTab(node) }),
   };
-}
-
-function listIdleSpares({ document, run }: Room): string[] {
-  const others = [...(document?.removed ?? []), ...(run?.servers ?? [])];
-  return document?.spares.map(({ node }) => node).filter((node) => !others.includes(node)) ?? [];
 }
 
 /** Throws `name-taken` if a participant other than `node` already has this name. */

@@ -1,6 +1,7 @@
 export { Admission, verifyPolicy } from './admission/admission.js';
 export {
   AdmittedMembers,
+  emptyStoredMembers,
   type StoredMembers,
   StoredMembersSchema,
   WaitingList,

@@ -91,6 +91,8 @@ export {
   findSpare,
   listGroupNodes,
   listSpares,
+  type Spare,
+  SpareSchema,
   SpareSlotSchema,
   spareNames,
 } from './document/spares.js';

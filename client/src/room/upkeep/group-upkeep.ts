@@ -83,19 +83,14 @@ function seatArrivals(room: Room): DocumentChange | null {
   return isSeatFree && leaver ? { kind: 'seat', seats: [{ node: leaver.id, group: null }] } : null;
 }
 
-/** Dismisses and then removes a co-host's key that has lost its seat. It would otherwise outlast its student's removal. */
+/** Dismisses a co-host's key that has lost its seat, which also removes it. It would otherwise outlast its student's removal. */
 function revokeReplacedCoHost({ roomVersion, self, isActingHost, admitted }: Room): DocumentChange | null {
-  if (!isActingHost || roomVersion === null) return null;
-  const { coHostList, document } = roomVersion;
-  for (const { node } of document.replaced) {
-    const dismissal = { kind: 'dismiss', node } as const;
-    if (coHostList.coHosts.includes(node)) {
-      if (checkDocumentChangePermission(roomVersion, self, dismissal) === null)
-        return { ...dismissal, admitted: admitted.listIds() };
-    } else if (document.admission.formerCoHosts.includes(node) && !document.removed.includes(node))
-      return { kind: 'remove', nodes: [node], admitted: admitted.listIds() };
-  }
-  return null;
+  const key = roomVersion?.document.replaced.find(
+    ({ node }) =>
+      roomVersion.coHostList.coHosts.includes(node) &&
+      checkDocumentChangePermission(roomVersion, self, { kind: 'dismiss', node }) === null,
+  );
+  return isActingHost && key ? { kind: 'dismiss', node: key.node, ...admitted.listVerified() } : null;
 }
 
 function appointTablemate({

@@ -8,15 +8,26 @@ import {
   signalingLimits,
 } from '@quorate/runtime/wire';
 import * as v from 'valibot';
+import { listSeated } from '../../../api/seating.js';
 import type { RoomInfo } from '../../../api/types.js';
 import type { Scheduler } from '../../../net/index.js';
-import type { RoomDocuments } from '../../state/index.js';
+import { type RoomDocuments, type Spare, SpareSchema, spareNames } from '../../state/index.js';
 import type { Roster } from '../tabs/roster.js';
 import type { Admission } from './admission.js';
 
-/** The members that a host or co-host has seen, each with the epoch in which it last saw them. */
-export const StoredMembersSchema = v.array(v.object({ ...MemberSchema.entries, epoch: CounterSchema }));
+/** What a host or co-host has seen for itself. Unlike the room document, no other signer can alter it. */
+export const StoredMembersSchema = v.object({
+  /** Each member has the epoch in which it was first seen. */
+  members: v.array(v.object({ ...MemberSchema.entries, epoch: CounterSchema })),
+  /** The spares whose holder and key have both agreed. */
+  spares: v.array(SpareSchema),
+});
 export type StoredMembers = v.InferOutput<typeof StoredMembersSchema>;
+export const emptyStoredMembers: StoredMembers = { members: [], spares: [] };
+
+const maxRemembered = 2 * signalingLimits.maxMembers;
+
+type KnownMember = Member & { readonly epoch: number };
 
 export type AdmittedMembersDependencies = {
   readonly admission: Admission;
@@ -27,35 +38,39 @@ export type AdmittedMembersDependencies = {
 /** The host's or a co-host's list of everyone who holds a valid ticket, whether or not they have ever connected. */
 export class AdmittedMembers {
   readonly #context: AdmittedMembersDependencies;
-  #seen: StoredMembers;
+  /** Removed members are kept for their names. */
+  readonly seen: StoredMembers;
 
   constructor(context: AdmittedMembersDependencies, stored: StoredMembers) {
     this.#context = context;
-    this.#seen = stored;
-  }
-
-  /** The members that this tab has admitted or has seen on the server. Removed ones are kept for their names. */
-  get seen(): StoredMembers {
-    return this.#seen;
+    this.seen = { ...stored };
   }
 
   /** Records members that hold a valid ticket now. Returns whether any of them was new. */
   add(members: readonly Member[]): boolean {
     const { removed, admission } = this.#context.admission.policy;
-    const kept = this.#seen.filter((member) => this.#isValid(member) || removed.includes(member.nodeId));
+    const kept = this.seen.members.filter(
+      (member) => this.#isValid(member) || removed.includes(member.nodeId),
+    );
     const known = new Set(kept.map(({ nodeId }) => nodeId));
     const added = members
       .filter(({ nodeId }) => !known.has(nodeId))
       .map((member) => ({ ...member, epoch: admission.epoch }));
-    this.#seen = [...kept, ...added].slice(0, 2 * signalingLimits.maxMembers);
+    this.seen.members = [...kept, ...added].slice(0, maxRemembered);
     return added.length > 0;
+  }
+
+  /** Records a spare whose consent this tab has checked. */
+  addSpare(spare: Spare): void {
+    const others = this.seen.spares.filter(({ node }) => node !== spare.node);
+    this.seen.spares = [...others, spare].slice(-maxRemembered);
   }
 
   /** Returns the members in order of admission. A member that only the room document names has `admittedMs` 0. */
   list(): Member[] {
     const { admission, document } = this.#context;
     const { listed, epoch } = admission.policy.admission;
-    const seated = document.version?.document.groupWork?.groups.flatMap(({ members }) => members) ?? [];
+    const seated = listSeated(document.version?.document.groupWork);
     const named = [...listed, ...seated, ...admission.policy.coHostList.coHosts]
       .map((nodeId) => ({ nodeId, name: nodeId.slice(0, 6), watch: false, admittedMs: 0, epoch }))
       .filter((member) => this.#isValid(member));
@@ -68,9 +83,22 @@ export class AdmittedMembers {
     return [...new Set(this.#listKnown().map(({ nodeId }) => nodeId))].slice(0, signalingLimits.maxMembers);
   }
 
-  #listKnown(): StoredMembers {
+  /**
+   * Returns the keys that a dismissal keeps. A spare that another signer has recorded loses its ticket, or it would become
+   * a member. A student who was falsely recorded as a spare has their own name, and keeps their ticket.
+   */
+  listVerified(): { admitted: NodeId[]; spares: Spare[] } {
+    const { spares } = this.seen;
+    const names = new Map(this.#listKnown().map(({ nodeId, name }) => [nodeId, name]));
+    const unverified = (this.#context.document.version?.document.spares ?? [])
+      .filter(({ node, holder }) => !spares.some((each) => each.node === node && each.holder === holder))
+      .flatMap(({ node, slot }) => (names.get(node) === spareNames[slot] ? node : []));
+    return { admitted: this.listIds().filter((node) => !unverified.includes(node)), spares };
+  }
+
+  #listKnown(): KnownMember[] {
     const { admission, roster } = this.#context;
-    const all = [admission.ticket, ...this.#seen, ...roster.list().map(({ ticket }) => ticket)];
+    const all = [admission.ticket, ...this.seen.members, ...roster.list().map(({ ticket }) => ticket)];
     return all.filter((member) => this.#isValid(member));
   }
 
@@ -78,11 +106,11 @@ export class AdmittedMembers {
   completeRemoved(withRecords: RoomInfo['removed']): RoomInfo['removed'] {
     const missing = new Set(this.#context.admission.policy.removed);
     for (const { id } of withRecords) missing.delete(id);
-    const others = this.#seen.filter(({ nodeId }) => missing.has(nodeId));
+    const others = this.seen.members.filter(({ nodeId }) => missing.has(nodeId));
     return [...withRecords, ...others.map(({ nodeId: id, name }) => ({ id, name }))];
   }
 
-  #isValid({ nodeId, epoch }: StoredMembers[number]): boolean {
+  #isValid({ nodeId, epoch }: KnownMember): boolean {
     const { policy } = this.#context.admission;
     return (
       findAdmissionRefusal(policy, nodeId) === null &&

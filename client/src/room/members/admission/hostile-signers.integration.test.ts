@@ -7,13 +7,20 @@ import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { createFakeSignature } from '../../../../testing/net/virtual-identity.js';
 import { createRunEntry, runSigningSynchronously } from '../../../../testing/room/fixtures.js';
 import { HostileSigner } from '../../../../testing/room-fuzzer/hostile-signer.js';
-import { raftActivity, startGroups, startStudyGroup } from '../../../../testing/simulated-room/groups.js';
+import {
+  raftActivity,
+  returnWithoutStorage,
+  startGroups,
+  startStudyGroup,
+} from '../../../../testing/simulated-room/groups.js';
 import {
   createSimulatedRoom,
   type SimulatedRoom,
 } from '../../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../../testing/simulated-room/virtual-tab.js';
+import { changeRoomDocument } from '../../api/async-commands.js';
 import type { RoomDocument } from '../../state/document/document.js';
+import { listDistrusted } from '../../state/document/replaced-keys.js';
 import { signNextDocumentVersion } from '../../state/document/sign-document.js';
 import type { RoomDocumentVersion, SignedDocument } from '../../state/document/signed.js';
 import { encodeControlMessage } from '../../transport/control-plane/messages.js';
@@ -40,6 +47,10 @@ function publish({ room, mesh }: VirtualTab, document: SignedDocument): void {
 
 const inventIds = (count: number, prefix = 'x') =>
   Array.from({ length: count }, (_, i) => String(i).padStart(64, prefix));
+
+const changeAssignment = ({ groupWork: work }: RoomDocument, fields: object): Partial<RoomDocument> => ({
+  groupWork: work?.assignment ? { ...work, assignment: { ...work.assignment, ...fields } } : null,
+});
 
 describe('a proposal that a student has kept', () => {
   async function openClass(seed = 1) {
@@ -193,9 +204,6 @@ describe('the founder removes a friend and continues after that friend has', () 
       const options = { padding: Array(4).fill('x'.repeat(chunkBytes)) };
       return { runs: [createRunEntry('raft-padding', [eve], { running: false, options })] };
     };
-  const changeAssignment = ({ groupWork: work }: RoomDocument, fields: object): Partial<RoomDocument> => ({
-    groupWork: work?.assignment ? { ...work, assignment: { ...work.assignment, ...fields } } : null,
-  });
 
   test.each<[string, Edit]>([
     ['padded a run beyond what tabs accept', pad(200_000)],
@@ -299,6 +307,84 @@ test('a teacher’s co-host cannot make the host appoint its tablemates', async 
   expect(sim.host.version?.coHostList.coHosts).toEqual([]);
 });
 
+describe('a dismissal while groups work', () => {
+  /** Starts a pair, which needs spare nodes, and a group of three. */
+  async function startClass() {
+    const sim = createSimulatedRoom(8, 1, { isFast: true, hasSpares: true });
+    const [eve, second, ada, kim] = [sim.tab(1), sim.tab(2), sim.tab(3), sim.tab(5)];
+    await sim.waitFor(sim.host.quorate.members.appoint(eve.id));
+    second.close();
+    second.clearStorage();
+    await startGroups(sim, [sim.tabs.slice(3, 5), sim.tabs.slice(5)]);
+    await sim.advanceWithPromises(5_000);
+    const dismiss = async (): Promise<void> => {
+      await sim.advanceWithPromises(1_000);
+      await sim.waitFor(sim.host.quorate.members.dismiss(eve.id));
+      await sim.advanceWithPromises(5_000);
+    };
+    return { sim, eve, second, ada, kim, dismiss };
+  }
+
+  test('keeps the groups’ runs and the spares that the host has recorded, even after a reload', async () => {
+    const { sim, ada, kim, dismiss } = await startClass();
+    const describeRuns = () =>
+      [ada, kim].map(({ room }) => [room.run?.id, room.run?.servers, room.document?.spares]);
+    const before = describeRuns();
+    sim.host.close();
+    sim.host.open();
+    await sim.advanceWithPromises(3_000);
+    await dismiss();
+    expect(describeRuns()).toEqual(before);
+    for (const { quorate } of [ada, kim]) await sim.waitFor(quorate.broadcast('pizza'));
+  });
+
+  test('lets a pair register its spares again if a co-host had recorded them', async () => {
+    const { sim, ada, dismiss } = await startClass();
+    sim.host.room.admitted.seen.spares = [];
+    await dismiss();
+    await sim.advanceWithPromises(20_000);
+    await sim.waitFor(ada.quorate.broadcast('pizza'));
+    expect(ada.room.run?.voters).toHaveLength(4);
+    expect(sim.host.quorate.members.list()).toHaveLength(sim.tabs.length);
+  });
+
+  test('reveals a key that the co-host has hidden as a student’s spare', async () => {
+    const { sim, eve, second, kim, dismiss } = await startClass();
+    const spare = { node: second.id, holder: kim.id, slot: 2 };
+    await sim.waitFor(changeRoomDocument(eve.room, { kind: 'addSpare', spare }));
+    sim.advance(1_000);
+    second.open();
+    sim.advanceUntil(() => second.isOpen && second.room.canControl);
+    await dismiss();
+    expect(sim.host.quorate.members.list().map(({ id }) => id)).toContain(second.id);
+    expect(kim.room.document?.spares).not.toContainEqual(spare);
+  });
+
+  test('discards what the co-host has signed into a group’s document', async () => {
+    const { sim, eve, kim, dismiss } = await startClass();
+    eve.quorate.groups.show(2);
+    await sim.advanceWithPromises(3_000);
+    await sim.waitFor(eve.quorate.speed.set(0.001));
+    await dismiss();
+    expect(kim.room.run?.speed).toBe(1);
+  });
+
+  test('leaves a student who has returned with a new key at work', async () => {
+    const { sim, kim, dismiss } = await startClass();
+    await returnWithoutStorage(sim, kim);
+    await dismiss();
+    await sim.waitFor(kim.quorate.broadcast('pizza'));
+  });
+
+  test('ends an activity whose generations the co-host has exhausted', async () => {
+    const { sim, eve, dismiss } = await startClass();
+    const generations = [{ number: 2, generation: maxCounter }];
+    publish(eve, forge(eve, (document) => changeAssignment(document, { generations })).signed);
+    await dismiss();
+    expect(sim.host.room.document?.groupWork?.assignment).toBeNull();
+  });
+});
+
 describe('the host dismisses a co-host who', () => {
   async function openClass(tabs = 4) {
     const sim = createSimulatedRoom(tabs, 1, { isFast: true });
@@ -312,6 +398,56 @@ describe('the host dismisses a co-host who', () => {
     };
     return { sim, eve, ada, jun, revoke };
   }
+
+  test.each([false, true])('has recorded a student as her spare (locked: %s)', async (isLocked) => {
+    const { sim, eve, jun, revoke } = await openClass();
+    const { members, groups } = sim.host.quorate;
+    if (isLocked) await sim.waitFor(members.lock());
+    sim.advance(1_000);
+    publish(eve, forge(eve, (_, holder) => ({ spares: [{ node: jun.id, holder, slot: 0 }] })).signed);
+    sim.advance(1_000);
+    await revoke();
+    expect(members.list().map(({ id }) => id)).toContain(jun.id);
+    await sim.waitFor(groups.split(3));
+    expect(groups.list()[0]?.members).toEqual([jun.id]);
+  });
+
+  test.each([false, true])('has recorded a key as replaced (revoked: %s)', async (isRevoked) => {
+    const { sim, eve, ada, jun, revoke } = await openClass();
+    const edit: Edit = () => ({
+      replaced: [{ node: jun.id, by: ada.id }],
+      removed: isRevoked ? [jun.id] : [],
+    });
+    publish(eve, forge(eve, edit).signed);
+    sim.advance(1_000);
+    await revoke();
+    await sim.waitFor(sim.host.quorate.members.remove(jun.id));
+    expect(listDistrusted(sim.host.room.document).sort()).toEqual([eve.id, jun.id].sort());
+  });
+
+  test('has recorded her own key as replaced, and its successor is not removed in her place', async () => {
+    const { sim, eve, jun, revoke } = await openClass();
+    await sim.waitFor(sim.host.quorate.groups.split(3));
+    sim.advance(1_000);
+    publish(eve, forge(eve, (_, node) => ({ replaced: [{ node, by: jun.id }] })).signed);
+    sim.advance(2_000);
+    await revoke();
+    expect(listDistrusted(sim.host.room.document)).toEqual([eve.id]);
+  });
+
+  test('has filled the claims with invented keys', async () => {
+    const { sim, eve, revoke } = await openClass();
+    await sim.waitFor(sim.host.quorate.groups.split(3));
+    sim.advance(1_000);
+    const claims = inventIds(256).map((node) => ({ node, seat: null, group: 1 }));
+    publish(
+      eve,
+      forge(eve, ({ groupWork }) => ({ groupWork: groupWork && { ...groupWork, claims } })).signed,
+    );
+    sim.advance(1_000);
+    await revoke();
+    expect(sim.host.room.document?.groupWork?.claims).toEqual([]);
+  });
 
   test('publishes versions faster than the host can sign one', async () => {
     const { sim, eve } = await openClass(10);

@@ -1,15 +1,9 @@
 import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
-import {
-  type AdmissionRules,
-  comparePolicies,
-  haveSameRules,
-  isHostOrCoHost,
-  signalingLimits,
-} from '@quorate/runtime/wire';
+import { type AdmissionRules, comparePolicies, haveSameRules, signalingLimits } from '@quorate/runtime/wire';
 import { moveToGroup } from '../../../api/assign-seats.js';
 import { QuorateError } from '../../../api/error.js';
-import type { GroupWork } from '../../../api/groups.js';
-import { findGroupOf } from '../../../api/seating.js';
+import type { Group, GroupWork } from '../../../api/groups.js';
+import { findGroupOf, listSeated } from '../../../api/seating.js';
 import { getActiveRun, pruneRuns, type RoomDocument, setSpeed } from '../document/document.js';
 import { getGeneration } from '../document/group-generation.js';
 import { getCurrentKey } from '../document/replaced-keys.js';
@@ -28,13 +22,12 @@ export const admissionReducers = {
   unlock: ({ admission }) => ({ admission: { ...admission, locked: false } }),
   remove(document, change, context) {
     const { nodes, admitted } = change;
-    const { policy } = context.version;
     const { speedOverride } = document;
-    const next = { ...document, ...dismiss(document, change, context) };
-    const coHostList = { ...policy.coHostList, coHosts: [...changeCoHosts(change, context)] };
+    const next = removeMembers(dismiss(document, change, context), nodes, admitted);
     return {
       ...next,
-      ...removeMembers({ document: next, policy: { ...policy, coHostList } }, nodes, admitted),
+      // A removed key is distrusted, even if a co-host has recorded it as replaced.
+      replaced: next.replaced.filter(({ node }) => !nodes.includes(node)),
       ...(speedOverride && nodes.includes(speedOverride.by) && setSpeed(next, speedOverride.original)),
     };
   },
@@ -99,37 +92,47 @@ export function changeCoHosts(change: DocumentChange, context: ChangeContext): r
 }
 
 /**
- * Starts an epoch, and rebuilds what a co-host can fill with keys of its own: only the `admitted` members keep a
- * ticket, a seat, a name or an entry as a spare.
+ * Resets whatever a co-host can have written about other keys. Only the members and spares that the signer has seen for
+ * itself remain, no key counts as replaced, and every other table starts a new generation.
  */
-function dismiss(document: RoomDocument, change: Dismissal, context: ChangeContext): Partial<RoomDocument> {
+function dismiss(document: RoomDocument, change: Dismissal, context: ChangeContext): RoomDocument {
   const dismissed = listDismissed(change, context);
-  if (dismissed.length === 0) return {};
-  const { admission, removed, groupWork: work } = document;
-  const isKnown = (node: NodeId): boolean => change.admitted.includes(node) || removed.includes(node);
-  const unknown = work?.groups.flatMap(({ members }) => without(members, change.admitted)) ?? [];
-  const formerCoHosts = [...without(admission.formerCoHosts, dismissed), ...dismissed].slice(
+  if (dismissed.length === 0) return document;
+  const { admitted, spares = [] } = change;
+  const { admission, removed, replaced, groupWork: work } = document;
+  const isKnown = ({ node }: { readonly node: NodeId }) => admitted.includes(node) || removed.includes(node);
+  const isExtensible = isListExtensible(context.version);
+  const coHosts = changeCoHosts(change, context);
+  const formerKeys = dismissed.filter((node) => getCurrentKey(document, node) !== node);
+  // Without a teacher, every friend who returns with a new key causes a dismissal, which is no sign of hostility.
+  const isRoutine = isExtensible && change.kind === 'dismiss' && formerKeys.length > 0;
+  const seats = dismissed.map((node) => getCurrentKey(document, node));
+  const others = work?.groups.filter(({ members }) => !seats.some((node) => members.includes(node))) ?? [];
+  const unknown = without(listSeated(work), admitted);
+  const formerCoHosts = union(without(admission.formerCoHosts, dismissed), dismissed).slice(
     -maxFormerCoHosts,
   );
-  return {
-    admission: { ...startEpoch(document, []), listed: without(change.admitted, removed), formerCoHosts },
+  const next = {
+    ...document,
+    admission: { ...startEpoch(document, []), listed: without(admitted, removed), formerCoHosts },
     groupWork: work && {
-      ...revokeSeats(work, unknown),
-      includesHost: work.includesHost && isListExtensible(context.version),
+      ...revokeSeats(work, unknown, others),
+      includesHost: work.includesHost && isExtensible,
+      claims: work.claims?.filter(isKnown) ?? [],
+      formerSeats: work.formerSeats?.filter(isKnown) ?? [],
     },
-    names: document.names.filter(({ node }) => isKnown(node)),
-    spares: document.spares.filter(({ node }) => isKnown(node)),
+    names: document.names.filter(isKnown),
+    spares: spares.filter(({ node, holder }) => findSpare(document, node)?.holder === holder),
+    // Another co-host's former key stays on record until it has been revoked.
+    replaced: replaced.filter(({ node }) => isRoutine || coHosts.includes(node)),
     runs: pruneRuns(document.runs),
     // The server must receive the new policy.
     signalingEnabled: true,
   };
+  return removeMembers(next, formerKeys, admitted);
 }
 
-function addSpare(
-  document: RoomDocument,
-  { spare, admitted }: ChangeOf<'addSpare'>,
-  { version }: ChangeContext,
-): Partial<RoomDocument> {
+function addSpare(document: RoomDocument, { spare }: ChangeOf<'addSpare'>): Partial<RoomDocument> {
   const { node, holder, slot } = spare;
   // The holder may have been removed while this change was queued.
   if (document.removed.includes(holder)) throw createPermissionDeniedError();
@@ -138,11 +141,11 @@ function addSpare(
   const replaced = listSpares(document, [holder]).flatMap((each) =>
     each.slot === slot && each.node !== node ? each.node : [],
   );
-  const next = { ...document, ...removeMembers(version, replaced, admitted) };
-  const { admission } = next;
+  // The registrar replaces no spare once the list of removed keys is nearly full, so this starts no epoch.
+  const { removed, spares, admission } = removeMembers(document, replaced, []);
   return {
-    removed: next.removed,
-    spares: findSpare(next, node) ? next.spares : [...next.spares, spare],
+    removed,
+    spares: findSpare(document, node) ? spares : [...spares, spare],
     admission: admission.locked ? { ...admission, listed: union(admission.listed, [node]) } : admission,
   };
 }
@@ -150,8 +153,7 @@ function addSpare(
 /** Keeps the spares of students who are not working in a group out of a locked room. They can be registered again. */
 export function unlistIdleSpares(document: RoomDocument, coHosts: readonly NodeId[]): RoomDocument {
   const { host, groupWork, admission, spares } = document;
-  const working = groupWork?.assignment ? groupWork.groups.flatMap(({ members }) => members) : [];
-  const entitled = [host, ...coHosts, ...working];
+  const entitled = [host, ...coHosts, ...(groupWork?.assignment ? listSeated(groupWork) : [])];
   const idle = spares.flatMap(({ node, holder }) => (entitled.includes(holder) ? [] : node));
   return { ...document, admission: { ...admission, listed: without(admission.listed, idle) } };
 }
@@ -162,59 +164,60 @@ function startEpoch(
   admitted: readonly NodeId[],
 ): AdmissionRules {
   // In a locked room, a seat does not show that its tab has a valid ticket.
-  const seated = rules.locked ? [] : (groupWork?.groups.flatMap(({ members }) => members) ?? []);
+  const seated = rules.locked ? [] : listSeated(groupWork);
   const listed = without(union(admitted, [...rules.listed, ...seated]), removed).slice(0, maxMembers);
   return { ...rules, epoch: nextCounterValue(rules.epoch), listed };
 }
 
+/** Revokes the tickets and seats of these members and their spares. See `startEpoch` for `admitted`. */
 export function removeMembers(
-  { document, policy }: Pick<RoomDocumentVersion, 'document' | 'policy'>,
+  document: RoomDocument,
   nodes: readonly NodeId[],
   admitted: readonly NodeId[],
-): Partial<RoomDocument> {
-  if (nodes.some((node) => isHostOrCoHost(policy, node)))
-    throw new QuorateError(
-      'not-allowed',
-      'The host and co-hosts cannot be removed. The host must dismiss a co-host first.',
-    );
+): RoomDocument {
   const { admission } = document;
   const removed = union(document.removed, [...listSpares(document, nodes).map(({ node }) => node), ...nodes]);
-  const groupWork = document.groupWork && revokeSeats(document.groupWork, nodes);
+  const next = {
+    ...document,
+    removed,
+    groupWork: document.groupWork && revokeSeats(document.groupWork, nodes),
+  };
   if (removed.length <= maxMembers)
-    return { groupWork, removed, admission: { ...admission, listed: without(admission.listed, removed) } };
+    return { ...next, admission: { ...admission, listed: without(admission.listed, removed) } };
   // The new epoch keeps the forgotten members' tickets revoked. The active run must still discount its servers.
   const servers = getActiveRun(document)?.servers ?? [];
   const forgotten = without(removed, servers).slice(0, removed.length - maxMembers);
   return {
-    groupWork,
+    ...next,
     removed: without(removed, forgotten),
     spares: document.spares.filter(({ node }) => !forgotten.includes(node)),
-    admission: startEpoch({ ...document, removed }, admitted),
+    admission: startEpoch(next, admitted),
   };
 }
 
-/** Frees the seats of removed tabs, and starts a new generation wherever they have worked. */
-export function revokeSeats(work: GroupWork, removed: readonly NodeId[]): GroupWork {
+/** Frees the seats of removed tabs, and starts a new generation wherever they have worked and in the `renewed` groups. */
+export function revokeSeats(
+  work: GroupWork,
+  removed: readonly NodeId[],
+  renewed: readonly Group[] = [],
+): GroupWork {
+  const { assignment, formerSeats = [] } = work;
   const groups = removed.reduce((rest, node) => moveToGroup(rest, node, null), work.groups);
-  return { ...startGenerations(work, removed), groups };
-}
-
-/** Starts a new generation in every group in which one of these tabs has worked. */
-function startGenerations(work: GroupWork, removed: readonly NodeId[]): GroupWork {
-  const { assignment, groups, formerSeats = [] } = work;
-  if (assignment === null) return work;
-  const { generations = [] } = assignment;
+  if (assignment === null) return { ...work, groups };
   const affected = new Set([
-    ...removed.flatMap((node) => findGroupOf(groups, node)?.number ?? []),
+    ...renewed.map(({ number }) => number),
+    ...removed.flatMap((node) => findGroupOf(work.groups, node)?.number ?? []),
     ...formerSeats.flatMap(({ node, numbers }) => (removed.includes(node) ? numbers : [])),
   ]);
+  const isKept = ({ number }: { readonly number: number }): boolean => !affected.has(number);
+  // A counter that a co-host has exhausted overflows, which makes `applyDocumentChange` discard the activity.
   const started = [...affected].map((number) => ({
     number,
-    generation: nextCounterValue(getGeneration(assignment, number)),
+    generation: getGeneration(assignment, number) + 1,
   }));
-  const kept = generations.filter(({ number }) => !affected.has(number));
-  const checkpoints = assignment.checkpoints?.filter(({ number }) => !affected.has(number)) ?? [];
-  return { ...work, assignment: { ...assignment, checkpoints, generations: [...kept, ...started] } };
+  const generations = [...(assignment.generations?.filter(isKept) ?? []), ...started];
+  const checkpoints = assignment.checkpoints?.filter(isKept) ?? [];
+  return { ...work, groups, assignment: { ...assignment, checkpoints, generations } };
 }
 
 function union(a: readonly NodeId[], b: readonly NodeId[]): NodeId[] {

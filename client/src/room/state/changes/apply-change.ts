@@ -83,6 +83,11 @@ function computeNextVersion(change: DocumentChange, context: ChangeContext, nowM
   if (isActivityTooLarge({ ...document, ...fields }))
     throw new QuorateError('too-large', 'The room document would be too large.');
   const coHosts = changeCoHosts(change, context);
+  if ([document.host, ...coHosts].some((node) => fields.removed?.includes(node)))
+    throw new QuorateError(
+      'not-allowed',
+      'The host and co-hosts cannot be removed. The host must dismiss a co-host first.',
+    );
   if (hasPrivilegedSpare({ ...document, ...fields }, coHosts))
     throw new QuorateError('not-allowed', 'A spare node has neither a seat nor a role.');
   return {

@@ -45,6 +45,8 @@ const byzantineFields = {
 const MemberIdsSchema = v.pipe(AdmissionRulesSchema.entries.listed, v.readonly());
 /** The admitted members that the signer knows. If the change starts an epoch, all other tickets expire. */
 const admitted = MemberIdsSchema;
+/** The spares whose consent the signer has checked itself. A dismissal forgets all others. */
+const spares = v.exactOptional(RoomDocumentSchema.entries.spares.wrapped);
 const activityFields = ['witnessed', 'groupWork', 'runs', 'speed', 'poll', 'lesson'] as const;
 const ActivitySchema: v.GenericSchema<unknown, Pick<RoomDocument, (typeof activityFields)[number]>> = v.pick(
   RoomDocumentSchema,
@@ -166,13 +168,13 @@ export const DocumentChangeSchema = v.variant('kind', [
   change('rename', { node: NodeIdSchema, name: DisplayNameSchema }),
   change('lock', { admitted }),
   change('unlock', {}),
-  change('remove', { nodes: MemberIdsSchema, admitted }),
+  change('remove', { nodes: MemberIdsSchema, admitted, spares }),
   /** Allows a tab to join although it was removed or the room is locked. */
   change('admit', { node: NodeIdSchema }),
   /** Records a spare node, and removes any other that has its slot. */
-  change('addSpare', { spare: SpareSchema, admitted }),
+  change('addSpare', { spare: SpareSchema }),
   change('appoint', { node: NodeIdSchema }),
-  change('dismiss', { node: NodeIdSchema, admitted }),
+  change('dismiss', { node: NodeIdSchema, admitted, spares }),
   change('end', {}),
 ]);
 export type DocumentChange = v.InferOutput<typeof DocumentChangeSchema>;

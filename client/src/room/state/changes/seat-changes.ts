@@ -7,7 +7,6 @@ import { findGroupOf, isSeatingFixed, maxGroupMembers } from '../../../api/seati
 import type { RoomDocument } from '../document/document.js';
 import { maxSeatEntries } from '../document/group-work.js';
 import { getCurrentKey, maxReplacedKeys } from '../document/replaced-keys.js';
-import type { RoomDocumentVersion } from '../document/signed.js';
 import { findSpare } from '../document/spares.js';
 import { requireGroupWork } from './activity-checks.js';
 import { removeMembers, revokeSeats } from './admission-changes.js';
@@ -34,11 +33,8 @@ function seat(work: GroupWork, { node, group }: Seat): GroupWork {
 function join(document: RoomDocument, { node, group }: ChangeOf<'join'>): Partial<RoomDocument> {
   const work = requireGroupWork(document);
   const isFixed = isSeatingFixed(work);
-  if (
-    isFixed
-      ? hasSeat(document, node)
-      : work.seating === 'dealt' || (work.assignment && hasSeat(document, node))
-  )
+  const isRefused = hasSeat(document, node) && (isFixed || work.assignment !== null);
+  if (isRefused || (!isFixed && work.seating === 'dealt'))
     throw new QuorateError('not-host', 'Ask the host to move you to another group.');
   // This also throws if a claim could not be confirmed, because the group is full.
   const groupWork = seat(work, { node, group });
@@ -78,8 +74,13 @@ function answerClaim(
   const work = document.groupWork;
   // Several tablemates may confirm at once.
   if (isConfirmed && isGranted(document, claim)) return {};
-  if (work === null)
-    return isConfirmed && former !== null ? replaceStudent(version, former, node, admitted) : {};
+  if (work === null) {
+    if (!isConfirmed || former === null) return {};
+    // In a room without groups, a teacher can confirm that a new key is an absent student's. It needs no claim.
+    if (former === node || ![former, node].every((id) => isPerson(document, id)))
+      throw new QuorateError('conflict', 'One of those tabs is not a member.');
+    return removeMembers(replaceKey(document, former, node), [former], admitted);
+  }
   const group = former === null ? claim.group : findGroupOf(work.groups, former)?.number;
   const isPending = work.claims?.some(
     (each) => each.node === node && each.seat === former && each.group === claim.group,
@@ -92,31 +93,13 @@ function answerClaim(
   const groupWork = isTrusted ? addCheckpoint(work, group, checkpoint) : work;
   const next = replaceKey({ ...document, groupWork }, former, node, requester);
   // A co-host must be dismissed first. See `maintainGroups`.
-  if (isHostOrCoHost(version.policy, former)) return next;
-  return { ...next, ...removeMembers({ ...version, document: next }, [former], admitted) };
+  return isHostOrCoHost(version.policy, former) ? next : removeMembers(next, [former], admitted);
 }
 
 function isGranted({ groupWork, replaced }: RoomDocument, { node, seat, group }: SeatClaim): boolean {
   return seat === null
     ? groupWork?.groups.some(({ number, members }) => number === group && members.includes(node)) === true
     : replaced.some((key) => key.node === seat && key.by === node);
-}
-
-/** In a room without groups, a teacher can confirm that a new key is an absent student's. It needs no claim. */
-function replaceStudent(
-  version: RoomDocumentVersion,
-  former: NodeId,
-  current: NodeId,
-  admitted: readonly NodeId[],
-): RoomDocument {
-  const { document } = version;
-  if (
-    former === current ||
-    [former, current].some((id) => document.removed.includes(id) || findSpare(document, id))
-  )
-    throw new QuorateError('conflict', 'One of those tabs is not a member.');
-  const next = replaceKey(document, former, current);
-  return { ...next, ...removeMembers({ ...version, document: next }, [former], admitted) };
 }
 
 /** Completes any change: records the seats that it has vacated, and drops obsolete claims and replaced keys. */
@@ -201,12 +184,12 @@ function listOtherClaims({ claims = [] }: GroupWork, node: NodeId): SeatClaim[] 
 }
 
 function isClaimValid(document: RoomDocument, { node, seat }: SeatClaim): boolean {
-  return (
-    !hasSeat(document, node) &&
-    !document.removed.includes(node) &&
-    !findSpare(document, node) &&
-    (seat === null || hasSeat(document, seat))
-  );
+  return isPerson(document, node) && !hasSeat(document, node) && (seat === null || hasSeat(document, seat));
+}
+
+/** Returns whether a key is neither a spare's nor removed. */
+function isPerson(document: RoomDocument, node: NodeId): boolean {
+  return !document.removed.includes(node) && !findSpare(document, node);
 }
 
 function hasSeat({ groupWork }: RoomDocument, node: NodeId): boolean {

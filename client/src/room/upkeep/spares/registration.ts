@@ -11,7 +11,9 @@ import {
   findSpare,
   listSpares,
   mayRevokeKey,
+  type RoomDocument,
   type Signer,
+  type Spare,
   spareNames,
 } from '../../state/index.js';
 import type { SpareCommand } from '../../transport/index.js';
@@ -22,7 +24,7 @@ const maxSparesInRoom = signalingLimits.maxMembers / 4;
 const maxKeysPerHolder = 12;
 
 /** Returns the bytes that a spare signs. Without its signature, a student could declare a classmate to be a spare. */
-export function encodeSpareConsent(host: NodeId, holder: NodeId): Uint8Array {
+function encodeSpareConsent(host: NodeId, holder: NodeId): Uint8Array {
   return new TextEncoder().encode(`quorate spare 1\n${host} ${holder}`);
 }
 
@@ -75,53 +77,57 @@ export function registerSpare(room: Room, slot: number, spare: Signer, done: Don
 
 type Registration = Extract<SpareCommand, { type: 'addSpare' }>;
 
-/** Records members' spare nodes in the room document, if this tab is the host or a co-host. */
-export class SpareRegistrar {
-  readonly #room: Room;
-  /** Registrations are handled one at a time, so that concurrent ones cannot exceed a limit. */
-  readonly #queue = new FairTaskQueue(spareNames.length);
-
-  constructor(room: Room) {
-    this.#room = room;
-  }
-
-  receive(holder: NodeId, registration: Registration, done: DoneCallback): void {
+/** Returns the function with which the host or a co-host records a member's spare node in the room document. */
+export function createSpareRegistrar(room: Room) {
+  // Registrations are handled one at a time, so that concurrent ones cannot exceed a limit.
+  const queue = new FairTaskQueue(spareNames.length);
+  return (holder: NodeId, registration: Registration, done: DoneCallback): void => {
     const record = (next: () => void): void =>
-      this.#record(holder, registration, (error) => {
+      recordSpare(room, holder, registration, (error) => {
         done(error);
         next();
       });
-    if (!this.#queue.add(record, holder))
-      done(new QuorateError('busy', 'Too many spare nodes are starting.'));
-  }
+    if (!queue.add(record, holder)) done(new QuorateError('busy', 'Too many spare nodes are starting.'));
+  };
+}
 
-  #record(holder: NodeId, { slot, key, signature }: Registration, done: DoneCallback): void {
-    const room = this.#room;
-    const { policy } = room.admission;
-    const spare = { node: deriveNodeId(key), holder, slot };
-    if (!room.isSigner || slot >= countSpareSlots(room, holder) || policy.removed.includes(spare.node))
-      return done(createPermissionDeniedError());
-    const known = findSpare(room.document, spare.node);
-    if (known === undefined && !this.#hasPlaceFor(holder, slot))
-      return done(new QuorateError('room-full', 'The room has too many spare nodes.'));
-    if (known && (known.holder !== holder || known.slot !== slot)) return done(createPermissionDeniedError());
-    if (known && findAdmissionRefusal(policy, spare.node) === null) return done(null);
-    room.page.verify(key, encodeSpareConsent(policy.host, holder), signature, (isValid) => {
-      if (isValid) room.change({ kind: 'addSpare', spare, admitted: room.admitted.listIds() }, done);
-      else done(new QuorateError('not-allowed', 'The key has not agreed to be a spare node.'));
-    });
-  }
+function recordSpare(
+  room: Room,
+  holder: NodeId,
+  { slot, key, signature }: Registration,
+  done: DoneCallback,
+): void {
+  const {
+    document,
+    admission: { policy },
+  } = room;
+  const spare = { node: deriveNodeId(key), holder, slot };
+  if (
+    !document ||
+    !room.isSigner ||
+    slot >= countSpareSlots(room, holder) ||
+    policy.removed.includes(spare.node)
+  )
+    return done(createPermissionDeniedError());
+  const known = findSpare(document, spare.node);
+  if (known === undefined && !hasPlaceFor(document, spare))
+    return done(new QuorateError('room-full', 'The room has too many spare nodes.'));
+  if (known && (known.holder !== holder || known.slot !== slot)) return done(createPermissionDeniedError());
+  if (known && findAdmissionRefusal(policy, spare.node) === null) return done(null);
+  room.page.verify(key, encodeSpareConsent(policy.host, holder), signature, (isValid) => {
+    if (!isValid) return done(new QuorateError('not-allowed', 'The key has not agreed to be a spare node.'));
+    room.admitted.addSpare(spare);
+    room.change({ kind: 'addSpare', spare }, done);
+  });
+}
 
-  #hasPlaceFor(holder: NodeId, slot: number): boolean {
-    const { document } = this.#room;
-    if (document === null) return false;
-    const { spares, removed } = document;
-    const held = spares.filter((spare) => spare.holder === holder);
-    // Replacing a spare revokes its key, and students must not fill the list of removed keys.
-    if (!mayRevokeKey(document, holder) && held.some((spare) => spare.slot === slot)) return false;
-    return (
-      held.length < maxKeysPerHolder &&
-      spares.filter(({ node }) => !removed.includes(node)).length < maxSparesInRoom
-    );
-  }
+function hasPlaceFor(document: RoomDocument, { holder, slot }: Spare): boolean {
+  const { spares, removed } = document;
+  const held = spares.filter((spare) => spare.holder === holder);
+  // Replacing a spare revokes its key, and students must not fill the list of removed keys.
+  if (!mayRevokeKey(document, holder) && held.some((spare) => spare.slot === slot)) return false;
+  return (
+    held.length < maxKeysPerHolder &&
+    spares.filter(({ node }) => !removed.includes(node)).length < maxSparesInRoom
+  );
 }

@@ -13,7 +13,7 @@ import {
   spareNames,
 } from '../../state/index.js';
 import { listActiveServers } from '../runs/table-voters.js';
-import { countReserveSpares, countSpareSlots, registerSpare, SpareRegistrar } from './registration.js';
+import { countReserveSpares, countSpareSlots, createSpareRegistrar, registerSpare } from './registration.js';
 
 const checkEveryMs = 250;
 const retryMs = 2_000;
@@ -40,11 +40,9 @@ export class SpareKeeper {
   start(): void {
     const room = this.#room;
     for (const { slot } of listSpares(room.document, [room.self])) this.#admitted.add(slot);
-    const registrar = new SpareRegistrar(room);
+    const record = createSpareRegistrar(room);
     room.commands.executeSpareCommand = (from, command, done) =>
-      command.type === 'addSpare'
-        ? registrar.receive(from, command, done)
-        : done(this.#accept(from, command.lastSlot));
+      command.type === 'addSpare' ? record(from, command, done) : done(this.#accept(from, command.lastSlot));
     const updating = new Throttle(
       () => this.#update(),
       () => checkEveryMs,

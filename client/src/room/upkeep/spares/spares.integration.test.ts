@@ -125,13 +125,14 @@ describe('a cluster without a teacher', () => {
     const sim = await startCluster(2);
     const [eve, coHost, node] = [sim.tab(1), sim.tab(2).id, sim.tab(3).id];
     const spare = { node, holder: sim.host.id, slot: 7 };
-    await sim.waitFor(promisify((done) => eve.room.change({ kind: 'addSpare', spare, admitted: [] }, done)));
+    await sim.waitFor(promisify((done) => eve.room.change({ kind: 'addSpare', spare }, done)));
     await sim.waitFor(promisify((done) => eve.room.change({ kind: 'appoint', node: coHost }, done)));
     sim.advance(1_000);
     await sim.waitFor(sim.host.quorate.members.remove(eve.id));
-    const { coHostList, removed } = sim.host.room.admission.policy;
-    expect(coHostList.coHosts).toEqual([]);
-    expect(removed).toContain(node);
+    expect(sim.host.room.admission.policy.coHostList.coHosts).toEqual([]);
+    const { document, admission } = sim.host.room;
+    expect(document?.spares).not.toContainEqual(spare);
+    expect(admission.policy.admission.listed).not.toContain(node);
   });
 
   it('lets the founder remove a member', async () => {
