@@ -49,6 +49,7 @@ const endings = new RegExp(
     'is (committed|chosen|overwritten|truncated|stuck)|violated|Two logs|two values|has been accepted|got no result',
     'Too many faults|No side has|must wait|can’t reach|All nodes are down',
     'Submit a command|Send a value|Only a leader',
+    'now (a voter|voters).*no command is lost',
     'Nothing has been|Any node can|suspects? |delivered|never reached|reached (at least )?\\d|relayed|never asks|sends nothing',
   ].join('|'),
 );
@@ -113,8 +114,9 @@ class NarratedTable {
     await room.waitFor(groups.start({ kind: 'protocol', protocol, options: getChosenOptions(protocol) }));
     this.#note(`${protocol} starts`);
     this.#starter = room.host;
-    if (room.latecomers.length > 0) await this.#playAndInvite();
-    await this.#awaitOutcome({ mention: /./ });
+    if (room.latecomers.length === 0) return this.#awaitOutcome({ mention: /./ });
+    await this.#playAndInvite();
+    await this.#awaitOutcome({ mention: /now (a voter|voters)/ });
   }
 
   /** Lets the founder commit a value, so that the friends replace the spares in the running cluster. */
