@@ -1,12 +1,21 @@
 import type { NodeId } from '@quorate/protocols/core';
+import { describeValidationIssues } from '@quorate/runtime/wire';
+import * as v from 'valibot';
 import { getAvailability } from '../../api/availability.js';
 import { QuorateError } from '../../api/error.js';
 import type { Room } from '../room.js';
-import { type DocumentChange, type DoneCallback, isParticipant } from '../state/index.js';
+import {
+  type DocumentChange,
+  type DocumentChangeKind,
+  DocumentChangeSchema,
+  type DoneCallback,
+  isParticipant,
+} from '../state/index.js';
 import type { NodeAction } from '../transport/index.js';
 
 /** How long a new run waits for crashed non-voters to restart, in real ms. They can also join it later. */
 const nonVoterRestartMs = 1_000;
+const pollMs = 100;
 
 /** Converts a callback-style call into a promise that rejects with the call's `QuorateError`. */
 export function promisify(call: (done: DoneCallback) => void): Promise<void> {
@@ -20,6 +29,24 @@ export function promisify(call: (done: DoneCallback) => void): Promise<void> {
 
 export function changeRoomDocument(room: Room, change: DocumentChange): Promise<void> {
   return promisify((done) => room.change(change, done));
+}
+
+/** Makes a change whose fields come from a script. Throws `bad-options` if they are invalid. */
+export function changeWithArguments(room: Room, kind: DocumentChangeKind, fields: object): Promise<void> {
+  return changeRoomDocument(room, parseArguments(DocumentChangeSchema, { kind, ...fields }));
+}
+
+/** Validates the arguments of a call. Scripts can pass values of any type. */
+export function parseArguments<Output>(schema: v.GenericSchema<unknown, Output>, given: object): Output {
+  const result = v.safeParse(schema, given);
+  if (result.success) return result.output;
+  throw new QuorateError('bad-options', `Invalid argument: ${describeValidationIssues(result.issues)}.`);
+}
+
+/** Resolves once a condition is met, or after `timeoutMs` of real time. */
+export async function waitUntil({ page }: Room, isMet: () => boolean, timeoutMs: number): Promise<void> {
+  for (let ms = 0; ms < timeoutMs && !isMet(); ms += pollMs)
+    await new Promise<void>((resolve) => void page.scheduler.after(pollMs, resolve));
 }
 
 export function sendNodeCommand(room: Room, node: NodeId, action: NodeAction): Promise<void> {

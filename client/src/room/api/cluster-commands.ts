@@ -1,8 +1,6 @@
-import { type AdminAction, majority, type NodeId, type Removal } from '@quorate/protocols/core';
+import { majority, type NodeId } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
-import { describeValidationIssues } from '@quorate/runtime/wire';
-import * as v from 'valibot';
-import { QuorateError, requestErrorMessages, toResultBytesOrError } from '../../api/error.js';
+import { QuorateError, requestErrorMessages } from '../../api/error.js';
 import type { LessonView } from '../../api/lessons.js';
 import type {
   BreakpointsApi,
@@ -15,34 +13,44 @@ import type {
   SuggestedCommandValues,
 } from '../../api/types.js';
 import { parseSpeed, requireProtocol, validateStepInput, validateVoters } from '../../api/validation.js';
-import type { RequestOutcome } from '../../node/index.js';
 import { findLeader, getObservedStatus, getRunMembership } from '../observation/index.js';
 import type { Room } from '../room.js';
 import {
   assertNothingRunning,
-  type DocumentChange,
+  type DocumentChangeKind,
   findActiveRun,
   findSpare,
-  HiddenWordSchema,
   isFreeCluster,
   isParticipant,
-  LessonProgressSchema,
-  LessonViewSchema,
-  PresetValuesSchema,
   type RunEntry,
   spareNames,
-  studentPermissionLevels,
 } from '../state/index.js';
 import type { NodeAction } from '../transport/index.js';
-import { buildNewRunEntry, listLinkedSpares, requestSpares } from '../upkeep/index.js';
+import { buildNewRunEntry, listActiveServers, listLinkedSpares, requestSpares } from '../upkeep/index.js';
 import {
   changeRoomDocument,
+  changeWithArguments,
   promisify,
   restartCrashedNodes,
   restartCrashedNodesForNewRun,
   sendNodeCommand,
+  waitUntil,
 } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
+
+/** The error codes after which a failed membership change has certainly left the set of voters unchanged. */
+const unchangedCodes: readonly QuorateErrorCode[] = [
+  'not-caught-up',
+  'change-in-progress',
+  'bad-voters',
+  'unsupported',
+];
+/** How long a reloading tab may take to come back, in real ms. */
+const reloadGraceMs = 10_000;
+/** How long to wait for an election, in real ms. It is the same as the timeout of a client request. */
+const leaderTimeoutMs = 60_000;
+
+type AdminAction = Extract<NodeAction, { kind: 'control' }>['action'];
 
 /** Implements the top-level commands of `window.quorate`. */
 export class ClusterCommands {
@@ -94,79 +102,45 @@ export class ClusterCommands {
         'A group’s voters are its members. To go on without an absent one: quorate.groups.continueWithout(id).',
       );
     // Two voters tolerate no crash, but are a valid step between one and three.
-    const voters = checkVoters(room, given, 1, found.voters.max);
-    const table = room.nodes.read(run.id);
-    const { epoch, commitIndex: index } = getObservedStatus(table, null, getRunMembership(run, table));
-    await changeVotersAndUpdateServers(room, run, voters, { epoch, index }, () =>
-      this.#changeVoters(room, run, voters),
-    );
-  }
-
-  /** Changes the set of voters. Cancels the change if it stalls because a required tab has closed. */
-  async #changeVoters(room: Room, run: RunEntry, voters: readonly string[]): Promise<void> {
-    const before = getRunMembership(run, room.nodes.read(run.id)).voters;
-    const newcomers = voters.filter((id) => !before.includes(id));
-    const cancel = (): void => {
-      // The original request reports whether it was cancelled or had progressed too far.
-      this.#control(room, run, { kind: 'reconfigure', voters: before }).catch(() => undefined);
-    };
-    const stopWatching = onReconfigurationStalled(room, voters, newcomers, cancel);
-    try {
-      await this.#control(room, run, { kind: 'reconfigure', voters });
-    } finally {
-      stopWatching();
-    }
+    await changeVoters(room, run, checkVoters(room, given, 1, found.voters.max));
   }
 
   async transferLeadership(to: string, runId?: string): Promise<void> {
     const { room, run } = this.#preconditions.requireRunControl(runId);
-    await this.#control(room, run, { kind: 'transferLeadership', to });
+    await sendAdminAction(room, run, { kind: 'transferLeadership', to });
   }
 
-  async setLesson(given: LessonProgress | null): Promise<void> {
-    await this.#change({
-      kind: 'setLesson',
-      lesson: given === null ? null : parseArgument('lesson', LessonProgressSchema, given),
-    });
+  setLesson(lesson: LessonProgress | null): Promise<void> {
+    return this.#change('setLesson', { lesson });
   }
 
   async setLessonView(view: LessonView): Promise<void> {
     const reached = this.#preconditions.requireRoom().info().lesson?.scenes.length ?? 0;
-    await this.#change({
-      kind: 'setLessonView',
-      view: parseArgument('lesson', LessonViewSchema, view),
-      reached,
-    });
+    await this.#change('setLessonView', { view, reached });
   }
 
-  async setStudentPermissions(given: StudentPermissions): Promise<void> {
-    const permissions = studentPermissionLevels.find((right) => right === given);
-    if (permissions === undefined)
-      throw new QuorateError('bad-options', `Use one of: ${studentPermissionLevels.join(', ')}.`);
-    await this.#change({ kind: 'setStudentPermissions', permissions });
+  setStudentPermissions(permissions: StudentPermissions): Promise<void> {
+    return this.#change('setStudentPermissions', { permissions });
   }
 
-  async recordParticipation(wanted: boolean): Promise<void> {
-    await this.#change({ kind: 'recordParticipation', wanted: wanted === true });
+  recordParticipation(wanted: boolean): Promise<void> {
+    return this.#change('recordParticipation', { wanted: wanted === true });
   }
 
-  async setPresets(given: SuggestedCommandValues): Promise<void> {
-    await this.#change({
-      kind: 'setPresets',
-      presets: parseArgument('preset values', PresetValuesSchema, given),
-    });
+  setPresets(presets: SuggestedCommandValues): Promise<void> {
+    return this.#change('setPresets', { presets });
   }
 
-  async hideWord(word: string): Promise<void> {
-    await this.#change({ kind: 'hideWord', word: parseArgument('hidden word', HiddenWordSchema, word) });
+  hideWord(word: string): Promise<void> {
+    return this.#change('hideWord', { word });
   }
 
-  async showWord(word: string): Promise<void> {
-    await this.#change({ kind: 'showWord', word: parseArgument('hidden word', HiddenWordSchema, word) });
+  showWord(word: string): Promise<void> {
+    return this.#change('showWord', { word });
   }
 
-  async endRoom(): Promise<void> {
-    await this.#change({ kind: 'end' });
+  endRoom(): Promise<void> {
+    return this.#change('end', {});
   }
 
   async crash(node?: string, options?: CrashOptions): Promise<void> {
@@ -192,12 +166,12 @@ export class ClusterCommands {
   async clearFaults(runId?: string): Promise<void> {
     const { room } = this.#preconditions.requireControl();
     const run = runId === undefined ? room.runInView : this.#preconditions.requireRunControl(runId).run;
-    if (run !== null && run.faults.length > 0)
-      await changeRoomDocument(room, { kind: 'faults', run: run.id, end: 'all', add: [] });
-    if (run !== null) await promisify((done) => room.byzantine.endAll(run, done));
-    if (run !== null && run.breakpoints.length > 0) await this.#breakpoints.clear(run.id);
-    if (run !== null && findActiveRun(room.document, run.id)?.paused === true)
-      await changeRoomDocument(room, { kind: 'pause', run: run.id, paused: false, until: null });
+    if (run !== null) {
+      if (run.faults.length > 0) await this.#change('faults', { run: run.id, end: 'all', add: [] });
+      await promisify((done) => room.byzantine.endAll(run, done));
+      if (run.breakpoints.length > 0) await this.#breakpoints.clear(run.id);
+      if (findActiveRun(room.document, run.id)?.paused === true) await this.resume(run.id);
+    }
     await restartCrashedNodes(room, () => true);
   }
 
@@ -212,11 +186,11 @@ export class ClusterCommands {
   }
 
   async stopSignaling(): Promise<void> {
-    await this.#change({ kind: 'signalingEnabled', wanted: false });
+    await this.#change('signalingEnabled', { wanted: false });
   }
 
   async resumeSignaling(): Promise<void> {
-    await this.#change({ kind: 'signalingEnabled', wanted: true });
+    await this.#change('signalingEnabled', { wanted: true });
   }
 
   async step(next: ManualStepRequest, runId?: string): Promise<void> {
@@ -225,13 +199,7 @@ export class ClusterCommands {
     if ('until' in step) {
       const states = [...room.nodes.read(run.id).values()];
       const committed = Math.max(0, ...states.map(({ observation }) => observation?.commitIndex ?? 0));
-      return changeRoomDocument(room, {
-        kind: 'pause',
-        run: run.id,
-        paused: false,
-        until: step.until,
-        committed,
-      });
+      return this.#change('pause', { run: run.id, paused: false, until: step.until, committed });
     }
     if (!run.paused)
       throw new QuorateError('not-paused', 'The run is not paused. Pause it first: quorate.pause().');
@@ -240,24 +208,8 @@ export class ClusterCommands {
     await sendNodeCommand(room, step.node, step.step);
   }
 
-  #change(change: DocumentChange): Promise<void> {
-    return changeRoomDocument(this.#preconditions.requireRoom(), change);
-  }
-
-  /** Requests a membership or leader change. A tab outside the run forwards it to the run's leader. */
-  async #control(room: Room, run: RunEntry, action: AdminAction): Promise<void> {
-    if (room.nodeHandle === null)
-      throw new QuorateError('watching', 'This page is an observer and has no node to send from.');
-    if (!isParticipant(room.document, room.self)) {
-      const leader = () => findLeader(room.nodes.read(run.id));
-      return sendNodeCommand(room, await waitForLeader(room, run, leader), control(run, action));
-    }
-    room.links.ensureServerLinks();
-    const { nodeHandle: handle } = room;
-    const result = toResultBytesOrError(
-      await new Promise<RequestOutcome>((done) => handle.control(run.id, action, done)),
-    );
-    if (result instanceof QuorateError) throw result;
+  async #change(kind: DocumentChangeKind, fields: object): Promise<void> {
+    await changeWithArguments(this.#preconditions.requireRoom(), kind, fields);
   }
 
   async setSpeed(given: number, runId?: string): Promise<void> {
@@ -268,10 +220,18 @@ export class ClusterCommands {
   }
 }
 
-function control({ id: run }: RunEntry, action: AdminAction): NodeAction {
-  return action.kind === 'reconfigure'
-    ? { kind: 'control', run, action: { kind: action.kind, voters: [...action.voters] } }
-    : { kind: 'control', run, action };
+/** Requests a membership or leader change through this tab's node. A tab outside the run asks the leader's node. */
+async function sendAdminAction(room: Room, run: RunEntry, action: AdminAction): Promise<void> {
+  const findSender = () =>
+    isParticipant(room.document, room.self) ? room.self : findLeader(room.nodes.read(run.id));
+  if (findSender() === null) {
+    if (!run.servers.some((node) => room.isUp(node)))
+      throw new QuorateError('unreachable', 'No member of that group is present.');
+    await waitUntil(room, () => findSender() !== null, leaderTimeoutMs);
+  }
+  const sender = findSender();
+  if (sender === null) throw new QuorateError('timeout', requestErrorMessages.timeout);
+  await sendNodeCommand(room, sender, { kind: 'control', run: run.id, action });
 }
 
 /**
@@ -285,55 +245,30 @@ function checkVoters(room: Room, given: StartOptions['voters'], min: number, lim
   return validateVoters(given, nodes, min, limit);
 }
 
-/** Validates an argument, because scripts can pass a value of any type. Throws `bad-options`. */
-function parseArgument<Schema extends v.GenericSchema>(
-  what: string,
-  schema: Schema,
-  given: unknown,
-): v.InferOutput<Schema> {
-  const result = v.safeParse(schema, given);
-  if (result.success) return result.output;
-  throw new QuorateError('bad-options', `Invalid ${what}: ${describeValidationIssues(result.issues)}.`);
-}
-
-/** The error codes after which a failed membership change has certainly left the set of voters unchanged. */
-const unchangedCodes: ReadonlySet<QuorateErrorCode> = new Set([
-  'not-caught-up',
-  'change-in-progress',
-  'bad-voters',
-  'unsupported',
-] as const);
-/** How long a reloading tab may take to come back, in real ms. */
-const reloadGraceMs = 10_000;
 /**
- * How long to wait for a cluster to elect a leader, in real ms. It is the same as the timeout of a client
- * request.
+ * Runs a membership change, and keeps the run's permitted servers in step with it. New voters are permitted first, and
+ * former voters are retired after the change commits. If the outcome is unknown, nobody is retired.
  */
-const leaderTimeoutMs = 60_000;
-
-/**
- * Runs a membership change (`changeVoters`) and keeps the room's list of permitted servers in step with it.
- * New voters are added to the list first. Former voters are removed from it after the change commits. If the
- * outcome is unknown, nobody is removed.
- */
-async function changeVotersAndUpdateServers(
-  room: Room,
-  run: RunEntry,
-  voters: readonly NodeId[],
-  committed: Removal,
-  changeVoters: () => Promise<void>,
-): Promise<void> {
+async function changeVoters(room: Room, run: RunEntry, voters: NodeId[]): Promise<void> {
   const retire = async (nodes: NodeId[]): Promise<void> => {
     if (nodes.length > 0) await changeRoomDocument(room, { kind: 'retireServers', run: run.id, nodes });
   };
-  const active = run.servers.filter((id) => !run.retired.includes(id));
-  const newcomers = voters.filter((id) => !active.includes(id));
-  if (newcomers.length > 0)
-    await changeRoomDocument(room, { kind: 'addServers', run: run.id, servers: newcomers, committed });
+  const table = room.nodes.read(run.id);
+  const before = getRunMembership(run, table);
+  const { epoch, commitIndex: index } = getObservedStatus(table, null, before);
+  const active = listActiveServers(run);
+  const servers = voters.filter((id) => !active.includes(id));
+  if (servers.length > 0)
+    await changeRoomDocument(room, { kind: 'addServers', run: run.id, servers, committed: { epoch, index } });
+  const newcomers = voters.filter((id) => !before.voters.includes(id));
+  const stopWatching = onReconfigurationStalled(room, voters, newcomers, () => {
+    // This cancels the change. The original request reports whether it had progressed too far.
+    sendAdminAction(room, run, { kind: 'reconfigure', voters: [...before.voters] }).catch(() => undefined);
+  });
   try {
-    await changeVoters();
+    await sendAdminAction(room, run, { kind: 'reconfigure', voters }).finally(stopWatching);
   } catch (error) {
-    if (error instanceof QuorateError && unchangedCodes.has(error.code)) await retire(newcomers);
+    if (error instanceof QuorateError && unchangedCodes.includes(error.code)) await retire(servers);
     throw error;
   }
   await retire(active.filter((id) => !voters.includes(id)));
@@ -366,28 +301,4 @@ function onReconfigurationStalled(
     stopListening();
     cancel?.();
   };
-}
-
-/**
- * Resolves to the leader of a cluster, waiting for an election if necessary. A tab outside the cluster uses
- * it to find where to send a membership change or leadership transfer.
- */
-function waitForLeader(room: Room, run: RunEntry, leader: () => NodeId | null): Promise<NodeId> {
-  return new Promise((resolve, reject) => {
-    if (!run.servers.some((node) => room.isUp(node)))
-      return reject(new QuorateError('unreachable', 'No member of that group is present.'));
-    const found = leader();
-    if (found !== null) return resolve(found);
-    const stopListening = room.trace.summaries.on(() => {
-      const elected = leader();
-      if (elected === null) return;
-      stopListening();
-      stopWaiting();
-      resolve(elected);
-    });
-    const stopWaiting = room.page.scheduler.after(leaderTimeoutMs, () => {
-      stopListening();
-      reject(new QuorateError('timeout', requestErrorMessages.timeout));
-    });
-  });
 }

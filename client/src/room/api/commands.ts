@@ -20,7 +20,7 @@ export function createCommands(preconditions: RoomApiPreconditions) {
     breakpoints,
     cluster: new ClusterCommands(preconditions, breakpoints),
     faults: new RoomFaultsApi(preconditions, byzantine),
-    groups: new RoomGroupsApi(preconditions, () => readClusterStatus(preconditions.room)),
+    groups: new RoomGroupsApi(preconditions),
     members: createMembersApi(preconditions),
     polls: new RoomPollsApi(preconditions),
     requests: new RoomRequests(preconditions, () => readClusterStatus(preconditions.room).leader),

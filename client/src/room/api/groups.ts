@@ -1,6 +1,4 @@
 import { parsePublicOptions } from '@quorate/protocols/core';
-import { describeValidationIssues } from '@quorate/runtime/wire';
-import * as v from 'valibot';
 import { addToStudyGroup, completeSeating, moveToGroup } from '../../api/assign-seats.js';
 import { QuorateError } from '../../api/error.js';
 import type { GroupSettings, SeatClaim } from '../../api/groups.js';
@@ -8,7 +6,6 @@ import { findHandOverObstacle, handOverErrorMessages } from '../../api/hand-over
 import { canFormQuorum, findVoterSetWithoutMajority } from '../../api/majorities.js';
 import { findGroupOf, formsStudyGroup } from '../../api/seating.js';
 import type {
-  ClusterStatus,
   GroupActivity,
   GroupLessonProgress,
   GroupsApi,
@@ -19,7 +16,6 @@ import { checkProtocolOptions, requireProtocol } from '../../api/validation.js';
 import type { Room } from '../room.js';
 import {
   type DocumentChangeKind,
-  DocumentChangeSchema,
   findSpare,
   GroupAnswerSchema,
   isFreeCluster,
@@ -29,24 +25,29 @@ import {
   listActiveServers,
   listPeople,
   listStudents,
+  readClusterStatus,
   seemsToHaveSeat,
   startGroupRun,
 } from '../upkeep/index.js';
-import { changeRoomDocument, promisify, restartCrashedNodesForNewRun } from './async-commands.js';
+import {
+  changeRoomDocument,
+  changeWithArguments,
+  parseArguments,
+  promisify,
+  restartCrashedNodesForNewRun,
+  waitUntil,
+} from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 
 /** How long the start waits for students who are still connecting, in real ms. */
 const arrivalTimeoutMs = 5_000;
-const arrivalPollMs = 100;
 
 /** Implements the commands of `window.quorate.groups`. */
 export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
   readonly #preconditions: RoomApiPreconditions;
-  readonly #readStatus: () => ClusterStatus;
 
-  constructor(preconditions: RoomApiPreconditions, readStatus: () => ClusterStatus) {
+  constructor(preconditions: RoomApiPreconditions) {
     this.#preconditions = preconditions;
-    this.#readStatus = readStatus;
   }
 
   async split(how: number | readonly (readonly string[])[], options?: SeatingOptions): Promise<void> {
@@ -145,7 +146,8 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
     if (!isFreeCluster(document) || !document.group?.members.includes(given))
       throw new QuorateError('unknown-node', `${String(given)} is not a member of a group’s free cluster.`);
     if (room.isResponding(given)) throw new QuorateError('not-allowed', 'That member is present.');
-    const hasQuorum = findVoterSetWithoutMajority(this.#readStatus(), (node) => room.isUp(node)) === null;
+    const hasQuorum =
+      findVoterSetWithoutMajority(readClusterStatus(room), (node) => room.isUp(node)) === null;
     await changeRoomDocument(room, { kind: 'exclude', run: run.id, node: given, isExcluded: true });
     // `RunUpkeep` would wait for the other absent voters to return.
     if (hasQuorum || !canFormQuorum(listPeople(room), (node) => room.isResponding(node))) return;
@@ -163,7 +165,7 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
       !listPeople(room).every(isOwn);
     signal?.throwIfAborted();
     if (!isNeeded()) return;
-    const obstacle = findHandOverObstacle(this.#readStatus(), room.info(), room.run?.faults ?? []);
+    const obstacle = findHandOverObstacle(readClusterStatus(room), room.info(), room.run?.faults ?? []);
     if (obstacle !== null) throw new QuorateError(obstacle, handOverErrorMessages[obstacle]);
     room.setLeaving(true);
     const subscriptions: (() => void)[] = [];
@@ -209,8 +211,7 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
   }
 
   async #change(kind: DocumentChangeKind, fields: object): Promise<void> {
-    const room = this.#preconditions.requireRoom();
-    await changeRoomDocument(room, parseArguments(DocumentChangeSchema, { kind, ...fields }));
+    await changeWithArguments(this.#preconditions.requireRoom(), kind, fields);
   }
 
   #requireNode(given: string): string {
@@ -222,16 +223,8 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
 }
 
 /** Waits for the students who are just joining, because the number of groups depends on them. */
-async function waitForArrivals({ reachability, page }: Room): Promise<void> {
-  for (let ms = 0; ms < arrivalTimeoutMs && reachability.isAnyoneArriving; ms += arrivalPollMs)
-    await new Promise<void>((resolve) => void page.scheduler.after(arrivalPollMs, resolve));
-}
-
-/** Validates the arguments of a call. Scripts can pass values of any type. */
-function parseArguments<Output>(schema: v.GenericSchema<unknown, Output>, given: object): Output {
-  const result = v.safeParse(schema, given);
-  if (result.success) return result.output;
-  throw new QuorateError('bad-options', `Invalid argument: ${describeValidationIssues(result.issues)}.`);
+function waitForArrivals(room: Room): Promise<void> {
+  return waitUntil(room, () => !room.reachability.isAnyoneArriving, arrivalTimeoutMs);
 }
 
 function checkActivity(activity: GroupActivity): GroupActivity {

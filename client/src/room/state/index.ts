@@ -32,17 +32,14 @@ export {
   type GroupState,
   getActiveRun,
   getRoomSettings,
-  HiddenWordSchema,
   isFreeCluster,
   isParticipant,
   isUnusedSpare,
   listSeatClaimants,
   nodeRunsServer,
-  PresetValuesSchema,
   type RoomDocument,
   type RunEntry,
   ServerIdListSchema,
-  studentPermissionLevels,
   upsertRun,
 } from './document/document.js';
 export {
@@ -55,7 +52,7 @@ export {
 export { getGeneration } from './document/group-generation.js';
 export { GroupAnswerSchema } from './document/group-work.js';
 export { describeHostVerification, getHostFingerprint, isValidHostFingerprint } from './document/host-key.js';
-export { LessonProgressSchema, LessonViewSchema, WordingSchema } from './document/lesson.js';
+export { WordingSchema } from './document/lesson.js';
 export { addAnswer, addSolvedRounds, maxGroupRecords } from './document/member-record.js';
 export {
   checkChoice,

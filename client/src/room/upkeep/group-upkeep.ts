@@ -1,5 +1,4 @@
 import type { NodeId } from '@quorate/protocols/core';
-import { Throttle } from '@quorate/runtime/util';
 import { isHostOrCoHost, listIssuers } from '@quorate/runtime/wire';
 import { addToStudyGroup, dealToGroups } from '../../api/assign-seats.js';
 import { QuorateError } from '../../api/error.js';
@@ -8,13 +7,13 @@ import type { Room } from '../room.js';
 import {
   checkDocumentChangePermission,
   type DocumentChange,
+  type DoneCallback,
   getCurrentKey,
   isListExtensible,
   maxCoHosts,
 } from '../state/index.js';
+import { checkOnChange } from './check-on-change.js';
 import { listPossibleSeats, listStudents } from './seat-claims.js';
-
-const checkEveryMs = 250;
 
 /**
  * Makes the changes for which nobody presses a button. Until the seating is fixed, the acting host deals
@@ -26,29 +25,27 @@ export function maintainGroups(room: Room): void {
   let isChanging = false;
   const check = (): void => {
     claims.recordTablemates();
-    const change = isChanging
-      ? null
-      : (declineObsoleteClaim(room) ??
-        seatArrivals(room) ??
-        revokeReplacedCoHost(room) ??
-        appointTablemate(room));
+    if (isChanging) return;
+    const change =
+      declineObsoleteClaim(room) ??
+      seatArrivals(room) ??
+      revokeReplacedCoHost(room) ??
+      appointTablemate(room);
     if (change === null) return;
     isChanging = true;
-    room.change(
-      change,
-      (error) => {
-        isChanging = false;
-        if (error === null) checking.request();
-        else console.warn(`The change ${change.kind} failed, and will be repeated: ${error.message}`);
-      },
-      { isAutomatic: true },
-    );
+    const done: DoneCallback = (error) => {
+      isChanging = false;
+      if (error === null) requestCheck();
+      else console.warn(`The change ${change.kind} failed, and will be repeated: ${error.message}`);
+    };
+    room.change(change, done, { isAutomatic: true });
   };
-  const checking = new Throttle(check, () => checkEveryMs, room.page.scheduler);
-  room.onChange(() => {
-    if (room.document?.groupWork) checking.request();
-  });
-  checking.request();
+  const requestCheck = checkOnChange(
+    room,
+    () => Boolean(room.document?.groupWork || room.document?.replaced.length),
+    check,
+  );
+  requestCheck();
 }
 
 /** A claim ends when the seat's student returns. It could otherwise be confirmed during their next reload. */

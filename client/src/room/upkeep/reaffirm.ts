@@ -1,8 +1,8 @@
 import type { NodeId } from '@quorate/protocols/core';
-import { Throttle } from '@quorate/runtime/util';
 import { haveSameRules } from '@quorate/runtime/wire';
 import type { Room } from '../room.js';
 import { findSpare, listSigners } from '../state/index.js';
+import { checkOnChange } from './check-on-change.js';
 
 const checkEveryMs = 1_000;
 /** How long people wait for the others to wake up before they continue without them, in real ms. */
@@ -32,7 +32,7 @@ function followBreaks(room: Room, scope: Scope): void {
     if (!hasCompany(room, scope)) return beginBreak();
     if (dueMs === null) return;
     dueMs = Math.min(dueMs, scheduler.now() + gatheringMs);
-    if (scheduler.now() < dueMs) return checking.request();
+    if (scheduler.now() < dueMs) return requestCheck();
     const absent = listAuthors(room, scope).filter(
       (node) => node !== room.self && !room.reachability.responds(node),
     );
@@ -48,12 +48,12 @@ function followBreaks(room: Room, scope: Scope): void {
       });
     }
   };
-  const checking = new Throttle(check, () => checkEveryMs, scheduler);
-  onVisibility(beginBreak);
-  room.onChange(() => {
+  const isCoAuthor = (): boolean => {
     const authors = listAuthors(room, scope);
-    if (authors.length > 1 && authors.includes(room.self) && !room.document?.ended) checking.request();
-  });
+    return authors.length > 1 && authors.includes(room.self) && !room.document?.ended;
+  };
+  const requestCheck = checkOnChange(room, isCoAuthor, check, checkEveryMs);
+  onVisibility(beginBreak);
 }
 
 function listAuthors({ document, roomVersion }: Room, scope: Scope): readonly NodeId[] {

@@ -1,6 +1,5 @@
 import { hasPendingRequest, type NodeId } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
-import { Throttle } from '@quorate/runtime/util';
 import { QuorateError } from '../../api/error.js';
 import { findVoterSetWithoutMajority, isLinkCut } from '../../api/majorities.js';
 import { findGroupOf } from '../../api/seating.js';
@@ -24,13 +23,13 @@ import {
   type RoomDocument,
   type RunEntry,
 } from '../state/index.js';
+import { checkOnChange } from './check-on-change.js';
 import { startGroupRun } from './runs/new-run.js';
 import { chooseHolder, isAtTable, listActiveServers, listExcluded, listPeople } from './runs/table-voters.js';
 import { listLinkedSpares, requestSpares } from './spares/request-spares.js';
 
 /** Durations in real ms. */
 const waitMs = {
-  check: 250,
   /** Time for friends who arrive together, and for the summaries and documents that follow a step. */
   settle: 750,
   /** Time for a command's reply to arrive, and for its outcome to be read. */
@@ -66,10 +65,9 @@ type Plan = {
  */
 export class RunUpkeep {
   readonly #room: Room;
-  readonly #checking: Throttle;
+  readonly #requestCheck: () => void;
   /** True while a change to the document or a request for spares is in progress. */
   #isBusy = false;
-  #isStopped = false;
   #retryAtMs = 0;
   /** The difference that this tab last saw, since when, and when it last saw a command in flight. */
   #difference = { key: '', sinceMs: 0, pendingAtMs: 0 };
@@ -79,53 +77,37 @@ export class RunUpkeep {
 
   constructor(room: Room) {
     this.#room = room;
-    this.#checking = new Throttle(
+    this.#requestCheck = checkOnChange(
+      room,
+      () => isFreeCluster(room.document),
       () => this.#check(),
-      () => waitMs.check,
-      room.page.scheduler,
     );
   }
 
   start(): void {
-    const room = this.#room;
-    const follow = (): void => {
-      if (isFreeCluster(room.document)) this.#checking.request();
-    };
-    room.onChange(follow);
-    room.nodes.onChange(follow);
-    room.onStop(() => {
-      this.#isStopped = true;
-    });
-    follow();
+    this.#room.nodes.onChange(this.#requestCheck);
+    this.#requestCheck();
   }
 
   #check(): void {
     const room = this.#room;
     const { document, run } = room;
-    if (this.#isBusy || this.#isStopped) return;
-    if (!isFreeCluster(document) || room.groupSync.actingMember !== room.self) return;
-    if (this.#nowMs < this.#retryAtMs) return this.#checking.request();
+    if (this.#isBusy || !isFreeCluster(document) || room.groupSync.actingMember !== room.self) return;
+    if (this.#nowMs < this.#retryAtMs) return this.#requestCheck();
     if (document.runs.length === 0)
       return this.#perform((done) => startGroupRun(room, document, {}, done, () => true));
     if (run === null) return;
     const excluded = listExcluded(room);
-    const changed = document.group?.members.find(
-      (node) => excluded.includes(node) !== run.excluded.includes(node),
-    );
-    if (changed !== undefined)
-      return this.#change({
-        kind: 'exclude',
-        run: run.id,
-        node: changed,
-        isExcluded: excluded.includes(changed),
-      });
+    const node = document.group?.members.find((id) => excluded.includes(id) !== run.excluded.includes(id));
+    if (node !== undefined)
+      return this.#change({ kind: 'exclude', run: run.id, node, isExcluded: excluded.includes(node) });
     const plan = this.#plan(run);
     if (!this.#isDue(plan)) return;
     if (!this.#needsNewRun(plan)) this.#reconfigure(plan);
     else if (plan.joined.length + plan.left.length > 0) this.#restart(document, plan, plan.joined);
     else {
       // A run that is only short of spares is not worth replacing before they have started.
-      const added = this.#findSpares(plan)?.filter((node) => !plan.spares.includes(node));
+      const added = this.#findSpares(plan)?.filter((spare) => !plan.spares.includes(spare));
       if (added !== undefined) this.#restart(document, plan, added);
     }
   }
@@ -168,19 +150,15 @@ export class RunUpkeep {
   #isDue(plan: Plan): boolean {
     const { run, membership, people, joined, left, spares, missingSpares } = plan;
     const wanted = [...people, ...spares];
-    const present = [...listActiveServers(run), ...membership.learners, ...membership.incoming];
     const isEqual =
-      missingSpares === 0 &&
-      areSameNodes(membership.voters, wanted) &&
-      wanted.every((node) => !run.retired.includes(node)) &&
-      membership.learners.length === 0 &&
-      present.every((node) => wanted.includes(node));
+      missingSpares + membership.learners.length + membership.incoming.length === 0 &&
+      [membership.voters, listActiveServers(run)].every((nodes) => areSameNodes(nodes, wanted));
     const key =
       isEqual || run.paused || people.length === 0 ? '' : [run.id, joined, left, plan.awaitsHolder].join(' ');
     if (key !== this.#difference.key)
       this.#difference = { key, sinceMs: this.#nowMs, pendingAtMs: -Infinity };
     if (key === '') return false;
-    this.#checking.request();
+    this.#requestCheck();
     return this.#nowMs - this.#difference.sinceMs >= waitMs[plan.isUnexplained ? 'limit' : 'settle'];
   }
 
@@ -277,7 +255,7 @@ export class RunUpkeep {
       this.#request = error === null ? { ...request, isDone: true } : null;
       // The summaries that show the new configuration may arrive after this reply.
       this.#retryAtMs = this.#nowMs + waitMs.settle;
-      this.#checking.request();
+      this.#requestCheck();
     });
   }
 
@@ -302,7 +280,7 @@ export class RunUpkeep {
       // Two tabs can briefly both act, so another may have started the run first.
       if (error !== null && this.#room.run?.id === before)
         console.warn(`The voters could not be updated, and this will be repeated: ${error.message}`);
-      this.#checking.request();
+      this.#requestCheck();
     };
     const refusal = catchQuorateError(() => step(done));
     if (refusal instanceof QuorateError) done(refusal);

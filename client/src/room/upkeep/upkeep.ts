@@ -16,6 +16,7 @@ import {
   type RunEntry,
 } from '../state/index.js';
 import { maxRequestedRecords } from '../transport/index.js';
+import { checkOnChange } from './check-on-change.js';
 import { GroupReportBuilder } from './group-report-builder.js';
 import { maintainGroups } from './group-upkeep.js';
 import { QuorumWatchdog } from './quorum-watchdog.js';
@@ -30,8 +31,8 @@ const verdictCheckEveryMs = 500;
  * checks may miss a violation.
  */
 const traceCatchUpMs = 15_000;
-/** Real ms between two checks for missing records, and until a request is repeated. */
-const missingRecordsMs = { check: 250, repeat: 5_000 } as const;
+/** Real ms until a request for a missing record is repeated. */
+const recordRetryMs = 5_000;
 
 type Upkeep = {
   readonly getVerdict: (run: RunEntry) => SafetyReport | null;
@@ -150,18 +151,14 @@ function requestMissingRecords(room: Room): void {
       if (nodes.length === 0) continue;
       for (const node of nodes) requested.add(`${peer} ${node}`);
       room.requestRecords(peer, nodes);
-      scheduler.after(missingRecordsMs.repeat, () => {
+      scheduler.after(recordRetryMs, () => {
         for (const node of nodes) requested.delete(`${peer} ${node}`);
-        checking.request();
+        requestCheck();
       });
     }
   };
-  const checking = new Throttle(check, () => missingRecordsMs.check, scheduler);
-  const follow = (): void => {
-    if (listMissingRecords(room).length > 0) checking.request();
-  };
-  room.onChange(follow);
-  follow();
+  const requestCheck = checkOnChange(room, () => listMissingRecords(room).length > 0, check);
+  requestCheck();
 }
 
 function listMissingRecords({ document, reachability, admission, isSigner, nodeHandle }: Room): NodeId[] {

@@ -1,5 +1,4 @@
 import type { NodeId } from '@quorate/protocols/core';
-import { Throttle } from '@quorate/runtime/util';
 import { isHostOrCoHost } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
 import type { Room } from '../../room.js';
@@ -12,10 +11,10 @@ import {
   type Signer,
   spareNames,
 } from '../../state/index.js';
+import { checkOnChange } from '../check-on-change.js';
 import { listActiveServers } from '../runs/table-voters.js';
 import { countReserveSpares, countSpareSlots, createSpareRegistrar, registerSpare } from './registration.js';
 
-const checkEveryMs = 250;
 const retryMs = 2_000;
 
 /** Runs the spare nodes that this tab holds: those of the latest run, and those that were requested for the next. */
@@ -43,22 +42,15 @@ export class SpareKeeper {
     const record = createSpareRegistrar(room);
     room.commands.executeSpareCommand = (from, command, done) =>
       command.type === 'addSpare' ? record(from, command, done) : done(this.#accept(from, command.lastSlot));
-    const updating = new Throttle(
-      () => this.#update(),
-      () => checkEveryMs,
-      room.page.scheduler,
-    );
-    const follow = (): void => {
-      const isHolder =
-        this.#running.size + this.#signers.size > 0 || listSpares(room.document, [room.self]).length > 0;
-      if (isHolder || countReserveSpares(room) > 0) updating.request();
-    };
-    room.onChange(follow);
+    const isHolder = (): boolean =>
+      this.#running.size + this.#signers.size + listSpares(room.document, [room.self]).length > 0 ||
+      countReserveSpares(room) > 0;
+    const requestUpdate = checkOnChange(room, isHolder, () => this.#update());
     room.onStop(() => {
       this.#isStopped = true;
       this.#update();
     });
-    follow();
+    requestUpdate();
   }
 
   #accept(from: NodeId, lastSlot: number): QuorateError | null {
