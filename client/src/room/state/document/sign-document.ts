@@ -7,8 +7,8 @@ import type { RoomDocument } from './document.js';
 import {
   type CoHostList,
   decodeDocumentVersion,
+  decodeOrWarn,
   extractPolicy,
-  InvalidDocumentVersionError,
   isListExtensible,
   type RoomDocumentVersion,
   type SignedDocument,
@@ -20,7 +20,7 @@ type OnSigned = (version: RoomDocumentVersion | null) => void;
 /** Signs a room's first version as its host. Calls `done` with null if signing fails. */
 export function signFirstDocumentVersion(signer: Signer, document: RoomDocument, done: OnSigned): void {
   const coHostList = { code: document.code, version: 1, key: signer.publicKey, coHosts: [] };
-  signAll(signer, coHostList, document, done);
+  signWithList(signer, coHostList, document, done);
 }
 
 /**
@@ -68,24 +68,27 @@ export function signNextDocumentVersion(
   coHosts: readonly NodeId[],
   done: OnSigned,
 ): void {
+  const { coHostList: list, signed } = base;
+  const { appointments } = list;
   const isHost = signer.node === document.host;
-  if (coHosts.join() === base.coHostList.coHosts.join() && !(isHost && isInflated(document.version)))
-    return signDocument(signer, base.coHostList, base.signed, document, done);
-  const { appointments, ...coHostList } = base.coHostList;
+  if (coHosts.join() === list.coHosts.join() && !(isHost && isInflated(document.version)))
+    return signDocument(signer, list, signed.coHostListSignature, document, done);
   if (isHost || !appointments)
-    return signUnderNewList(signer, base, document, coHosts, coHostList.version + 1, done);
-  const kept = appointments.filter((_, i) =>
-    coHostList.coHosts
-      .slice(0, countHostAppointees(base.coHostList) + i + 1)
-      .every((id, at) => id === coHosts[at]),
-  );
-  signAppointments(
-    signer,
-    base,
-    { ...coHostList, coHosts: [...coHosts], appointments: kept },
-    document,
-    done,
-  );
+    return signUnderNewList(signer, base, document, coHosts, list.version + 1, done);
+  // An appointment covers the list up to its co-host, so this co-host signs all that follow a difference.
+  const first = countHostAppointees(list);
+  const appoint = (made: typeof appointments): void => {
+    const next = { ...list, coHosts: [...coHosts], appointments: made };
+    const count = first + made.length;
+    if (count >= coHosts.length)
+      return signDocument(signer, next, signed.coHostListSignature, document, done);
+    signer.sign(encodeCoHostList(list.code, next, count + 1), (signature) => {
+      if (signature === null) return done(null);
+      appoint([...made, { key: bytesToHex(signer.publicKey), signature: bytesToHex(signature) }]);
+    });
+  };
+  const isUnchanged = (count: number) => list.coHosts.slice(0, count).every((id, at) => id === coHosts[at]);
+  appoint(appointments.filter((_, i) => isUnchanged(first + i + 1)));
 }
 
 /** Returns whether a counter is higher than correct tabs ever count. A co-host can sign any number. */
@@ -108,85 +111,30 @@ function signUnderNewList(
     version: isInflated(document.version) ? 1 : document.version,
     witnessed: isInflated(document.witnessed) ? 0 : document.witnessed,
   };
-  signAll(
-    signer,
-    { code, version, key, coHosts: [...coHosts], ...extension },
-    { ...document, ...counters },
-    done,
+  const list = { code, version, key, coHosts: [...coHosts], ...extension };
+  signWithList(signer, list, { ...document, ...counters }, done);
+}
+
+function signWithList(signer: Signer, list: CoHostList, document: RoomDocument, done: OnSigned): void {
+  signer.sign(encodeCoHostList(list.code, list), (signature) =>
+    signature === null ? done(null) : signDocument(signer, list, signature.slice(), document, done),
   );
-}
-
-type SignedCoHostList = Pick<SignedDocument, 'coHostList' | 'coHostListSignature'>;
-
-/** Signs, as a co-host, each appointment that `coHostList` still lacks, and then the document. */
-function signAppointments(
-  signer: Signer,
-  base: RoomDocumentVersion,
-  coHostList: Required<CoHostList>,
-  document: RoomDocument,
-  done: OnSigned,
-): void {
-  const count = countHostAppointees(base.coHostList) + coHostList.appointments.length;
-  if (count >= coHostList.coHosts.length)
-    return signDocument(
-      signer,
-      coHostList,
-      { ...base.signed, coHostList: encodeValue(coHostList) },
-      document,
-      done,
-    );
-  signer.sign(encodeCoHostList(coHostList.code, coHostList, count + 1), (signature) => {
-    if (signature === null) return done(null);
-    const added = { key: bytesToHex(signer.publicKey), signature: bytesToHex(signature) };
-    signAppointments(
-      signer,
-      base,
-      { ...coHostList, appointments: [...coHostList.appointments, added] },
-      document,
-      done,
-    );
-  });
-}
-
-function signAll(signer: Signer, coHostList: CoHostList, document: RoomDocument, done: OnSigned): void {
-  const bytes = encodeValue(coHostList);
-  signer.sign(encodeCoHostList(coHostList.code, coHostList), (signature) => {
-    if (signature === null) return done(null);
-    signDocument(
-      signer,
-      coHostList,
-      { coHostList: bytes, coHostListSignature: signature.slice() },
-      document,
-      done,
-    );
-  });
 }
 
 function signDocument(
   signer: Signer,
-  decoded: CoHostList,
-  { coHostList, coHostListSignature }: SignedCoHostList,
+  list: CoHostList,
+  coHostListSignature: SignedDocument['coHostListSignature'],
   document: RoomDocument,
   done: OnSigned,
 ): void {
+  const coHostList = encodeValue(list);
   const body = encodeValue({ coHostList: sha256(coHostList), document });
   const parts = { coHostList, coHostListSignature, body, key: signer.publicKey };
-  signer.sign(encodePolicy(extractPolicy(parts, decoded, document)), (signature) => {
+  signer.sign(encodePolicy(extractPolicy(parts, list, document)), (signature) => {
     if (signature === null) return done(null);
-    done(decodeOwnVersion({ ...parts, signature: signature.slice() }, document.code));
+    const signed = { ...parts, signature: signature.slice() };
+    // An exception would block all later changes.
+    done(decodeOrWarn('The changed room document', () => decodeDocumentVersion(signed, document.code)));
   });
-}
-
-/**
- * Decodes a room document that this tab has just signed. If it is invalid, returns null instead of throwing,
- * because an exception would block all later changes.
- */
-function decodeOwnVersion(signed: SignedDocument, code: string): RoomDocumentVersion | null {
-  try {
-    return decodeDocumentVersion(signed, code);
-  } catch (error) {
-    if (!(error instanceof InvalidDocumentVersionError)) throw error;
-    console.warn(`The changed room document is invalid: ${error.message}`);
-    return null;
-  }
 }
