@@ -39,9 +39,7 @@ export type PollAnswersDependencies = {
   readonly document: Pick<RoomDocuments, 'version' | 'isRemoved'>;
   readonly roster: Pick<Roster, 'get' | 'list'>;
   readonly reachability: Pick<Reachability, 'isPresent' | 'isLargeRoom'>;
-  readonly presence: {
-    readonly own: Pick<OwnRecord, 'write' | 'writeLazily'>;
-  };
+  readonly presence: { readonly own: Pick<OwnRecord, 'write' | 'writeLazily'> };
   readonly saver: Saver<{ readonly answers: StoredPollAnswers }>;
   readonly facts: Pick<GroupFacts, 'answer'>;
   readonly commands: Pick<RemoteCommands, 'change' | 'send'>;
@@ -79,11 +77,12 @@ export class PollAnswers {
     return this.#context.saver.stored.answers;
   }
 
-  /**
-   * This tab's answer to the poll, once the tab that opened the poll has acknowledged it. Null until then.
-   */
-  get ownAnswer(): number | null {
-    return this.#current()?.choices.find(({ node }) => node === this.#context.self)?.choice ?? null;
+  /** The answers to the current poll. A group's are in its members' records. */
+  get #current(): StoredPollAnswers {
+    const [poll, group] = [this.#poll, this.#group];
+    const empty = { ...emptyStoredAnswers, serial: poll?.serial ?? 0 };
+    if (poll !== null && group !== undefined) return { ...empty, choices: listGroupPollAnswers(poll, group) };
+    return this.#stored.serial === poll?.serial ? this.#stored : empty;
   }
 
   /** The serial number of the last poll that this tab answered, or 0 if there is none. */
@@ -99,7 +98,7 @@ export class PollAnswers {
   counts(): { readonly first: number[] | null; readonly last: number[] } | null {
     const poll = this.#poll;
     if (poll === null || !this.hasAllAnswers) return null;
-    const { choices, beforeDiscussion } = this.#current() ?? emptyStoredAnswers;
+    const { choices, beforeDiscussion } = this.#current;
     const count = (answers: StoredPollAnswers['choices']): number[] => {
       const valid = answers.filter(({ node }) => this.#isMember(node));
       return poll.choices.map((_, i) => valid.filter(({ choice }) => choice === i).length);
@@ -113,7 +112,7 @@ export class PollAnswers {
    */
   correctResult(): void {
     const poll = this.#poll;
-    const counts = this.#current() && this.counts();
+    const counts = this.#stored.serial === poll?.serial ? this.counts() : null;
     if (!poll?.outcome || counts === null || this.#group !== undefined) return;
     const { first, last } = poll.outcome;
     if (first?.join() === counts.first?.join() && last.join() === counts.last.join()) return;
@@ -134,7 +133,7 @@ export class PollAnswers {
       return this.#context.facts.answer(getPollQuestion(poll), poll.choices[choice] ?? '', done);
     this.#settle(null);
     this.#onSettled = done;
-    this.#save({ ...(this.#current() ?? this.#empty()), pending: choice }, reportSaveError);
+    this.#save({ ...this.#current, pending: choice });
     this.sendPending();
   }
 
@@ -145,43 +144,36 @@ export class PollAnswers {
   sendPending(): void {
     const { self, commands } = this.#context;
     const { serial, pending: choice } = this.#stored;
-    if (choice === null) return;
-    const poll = this.#poll;
-    const isOpen = poll?.serial === serial && isPollAcceptingAnswers(poll);
     // An acknowledgement that was sent just before the poll closed may still arrive.
-    if (this.#isSending) return;
-    if (!isOpen) return this.#finish(closedError());
-    if (poll.by === self) return this.#acknowledged({ serial, choice });
-    this.#isSending = true;
-    commands.send(poll.by, { type: 'answer', answer: { serial, choice } }, (error) => {
+    if (choice === null || this.#isSending) return;
+    const poll = this.#poll;
+    if (poll?.serial !== serial || !isPollAcceptingAnswers(poll)) return this.#finish(closedError());
+    const onReply: DoneCallback = (error) => {
       this.#isSending = false;
-      if (error === null) this.#acknowledged({ serial, choice });
-      else if (!temporaryErrors.includes(error.code)) this.#refused({ serial, choice }, error);
-    });
+      if (error !== null && temporaryErrors.includes(error.code)) return;
+      if (error === null) this.#recordOwn({ serial, choice });
+      const isReplaced = this.#stored.serial !== serial || this.#stored.pending !== choice;
+      if (!isReplaced) this.#finish(error?.code === 'no-poll' ? closedError() : error);
+      else if (error === null) this.sendPending();
+    };
+    this.#isSending = true;
+    if (poll.by === self) onReply(null);
+    else commands.send(poll.by, { type: 'answer', answer: { serial, choice } }, onReply);
   }
 
-  #acknowledged({ serial, choice }: PollAnswer): void {
-    if (this.#current()?.serial === serial) {
-      this.#put(this.#context.self, choice);
-      // The record shows that this tab has answered, without revealing its choice.
-      const { own } = this.#context.presence;
-      const room = this.#context.document.version?.document;
-      // The host needs the record in order to count participation in a co-host's poll.
-      if (room?.participation && room.poll?.by !== room.host) own.write({ answered: serial });
-      else own.writeLazily({ answered: serial });
-    }
-    if (this.#stored.serial === serial && this.#stored.pending === choice) this.#finish(null);
-    else this.sendPending();
-  }
-
-  #refused({ serial, choice }: PollAnswer, error: QuorateError): void {
-    // The next call to `sendPending` sends an answer that has replaced this one.
-    if (this.#stored.serial === serial && this.#stored.pending === choice)
-      this.#finish(error.code === 'no-poll' ? closedError() : error);
+  #recordOwn({ serial, choice }: PollAnswer): void {
+    const { self, document, presence } = this.#context;
+    const room = document.version?.document;
+    if (room?.poll?.serial !== serial || this.#stored.serial !== serial) return;
+    this.#put(self, choice);
+    // The record shows that this tab has answered, without revealing its choice.
+    // The host needs it at once in order to count participation in a co-host's poll.
+    if (room.participation && room.poll.by !== room.host) presence.own.write({ answered: serial });
+    else presence.own.writeLazily({ answered: serial });
   }
 
   #finish(error: QuorateError | null): void {
-    this.#save({ ...this.#stored, pending: null }, reportSaveError);
+    this.#save({ ...this.#stored, pending: null });
     this.#settle(error);
   }
 
@@ -221,8 +213,7 @@ export class PollAnswers {
    */
   recordFirstRound(done: DoneCallback): void {
     if (this.#group !== undefined) return done(null);
-    const stored = this.#current() ?? this.#empty();
-    this.#save({ ...stored, beforeDiscussion: stored.choices }, done);
+    this.#save({ ...this.#current, beforeDiscussion: this.#current.choices }, done);
   }
 
   /**
@@ -245,10 +236,11 @@ export class PollAnswers {
     if (poll === null) return null;
     const { outcome, keepsRunPaused: _, ...rest } = poll;
     // The poll's owner has the answers themselves; other tabs have only the unsigned records.
-    const received = new Set(this.#current()?.choices.map(({ node }) => node));
+    const { choices, pending } = this.#current;
+    const received = new Map(choices.map(({ node, choice }) => [node, choice]));
     const hasAnswered = ({ id, answered }: TabRecord): boolean =>
       this.hasAllAnswers ? received.has(id) : answered === poll.serial;
-    const { document, roster, reachability } = this.#context;
+    const { self, document, roster, reachability } = this.#context;
     const tabs = roster.list().filter(({ id }) => !document.isRemoved(id));
     const eligible = tabs.filter(
       (tab) =>
@@ -257,17 +249,17 @@ export class PollAnswers {
     );
     const participants = eligible.filter((tab) => hasAnswered(tab) || reachability.isPresent(tab.id));
     const respondents = participants.filter(hasAnswered).map(({ id }) => id);
-    const reported = tabs.find(({ id }) => id === poll.by && id !== this.#context.self)?.answerCount;
+    const reported = tabs.find(({ id }) => id === poll.by && id !== self)?.answerCount;
     const reportedCount =
       !this.hasAllAnswers && reported?.serial === poll.serial ? Math.min(reported.count, eligible.length) : 0;
     return {
       ...rest,
-      ownAnswer: this.ownAnswer,
-      pending: this.#current()?.pending ?? null,
+      ownAnswer: received.get(self) ?? null,
+      pending,
       participants: Math.max(participants.length, reportedCount),
       answered: Math.max(respondents.length, reportedCount),
       respondents,
-      counts: outcome ?? (this.#group?.members.includes(this.#context.self) ? null : this.counts()),
+      counts: outcome ?? (this.#group?.members.includes(self) ? null : this.counts()),
       correctChoice: outcome?.correctChoice ?? null,
       ...(outcome?.replies && { replies: outcome.replies }),
     };
@@ -275,7 +267,7 @@ export class PollAnswers {
 
   /** Records a poll answer without waiting for the disk write. Returns false if the poll is full. */
   #put(node: NodeId, choice: number): boolean {
-    const stored = this.#current() ?? this.#empty();
+    const stored = this.#current;
     const before = stored.choices.find((answer) => answer.node === node);
     if (before?.choice === choice) return true;
     const isFull = stored.choices.length >= maxTabs;
@@ -284,7 +276,7 @@ export class PollAnswers {
     );
     if (others.length >= maxTabs) return false;
     const choices = [...others, { node, choice }];
-    this.#save({ ...stored, choices }, reportSaveError);
+    this.#save({ ...stored, choices });
     return true;
   }
 
@@ -294,21 +286,9 @@ export class PollAnswers {
     return !document.isRemoved(node) && (this.#group !== undefined || roster.get(node) !== undefined);
   }
 
-  #save(stored: StoredPollAnswers, done: DoneCallback): void {
+  #save(stored: StoredPollAnswers, done = reportSaveError): void {
     this.#context.saver.save({ answers: stored }, done);
     this.#context.changed.emit();
-  }
-
-  /** Returns the stored answers if they belong to the current poll, and null otherwise. */
-  #current(): StoredPollAnswers | null {
-    const poll = this.#poll;
-    if (poll !== null && this.#group !== undefined)
-      return { ...this.#empty(), choices: listGroupPollAnswers(poll, this.#group) };
-    return poll !== null && this.#stored.serial === poll.serial ? this.#stored : null;
-  }
-
-  #empty(): StoredPollAnswers {
-    return { ...emptyStoredAnswers, serial: this.#poll?.serial ?? 0 };
   }
 }
 
