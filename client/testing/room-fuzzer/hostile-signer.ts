@@ -26,7 +26,7 @@ import {
 import { signTicket } from '../../src/room/upkeep/issue-ticket.js';
 import { createFakeSignature } from '../net/virtual-identity.js';
 import { createFakeKeyPair } from '../node/virtual-ports.js';
-import { createRunEntry, verifyFakeSignature } from '../room/fixtures.js';
+import { createRunEntry, noWitnesses, verifyFakeSignature } from '../room/fixtures.js';
 import { type SimulatedRoom, simulatedRoomCode } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 
@@ -368,6 +368,7 @@ function isAccepted({ signed, document: { code, host } }: RoomDocumentVersion): 
     signer: null,
     stored: null,
     loadChanges: () => undefined,
+    witnesses: noWitnesses,
     verify: verifyFakeSignature,
     changed: new Listeners(),
     dateMs: () => 0,

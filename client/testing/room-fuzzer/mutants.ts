@@ -79,7 +79,9 @@ export const roomMutants: readonly BaseMutant[] = [
   {
     name: 'exhaust-group-versions',
     description: "A member cannot use up the version numbers of its group's document.",
-    edits: [{ file: 'room/state/replication/group-replica', find: '> this.#dateMs()', replace: '< 0' }],
+    edits: [
+      { file: 'room/state/replication/group-replica', find: '> this.options.dateMs()', replace: '< 0' },
+    ],
     maxSeeds: 300,
     foundBy: ['groups-restart'],
   },

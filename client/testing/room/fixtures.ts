@@ -23,6 +23,7 @@ import {
 } from '../../src/room/state/document/sign-document.js';
 import type { RoomDocumentVersion, Signer } from '../../src/room/state/document/signed.js';
 import type { DoneCallback } from '../../src/room/state/done-callback.js';
+import type { Witnesses } from '../../src/room/state/replication/proposal.js';
 import type { ControlMessage, RoomBroadcast } from '../../src/room/transport/control-plane/messages.js';
 import { encodeBroadcast } from '../../src/room/transport/control-plane/room-broadcaster.js';
 import { createFakePublicKey, createFakeSignature, createFakeTicket } from '../net/virtual-identity.js';
@@ -50,6 +51,13 @@ export function createSigner(): Signer {
 
 export const verifyFakeSignature: SignatureVerifier = (publicKey, bytes, signature, done) => {
   done(equalBytes(createFakeSignature(publicKey, bytes), signature));
+};
+
+/** The witnesses of a tab that is alone. */
+export const noWitnesses: Witnesses = {
+  now: () => 0,
+  isSoleSigner: () => true,
+  propose: (_, done) => done('alone'),
 };
 
 export function openTestRoom(host: Signer): RoomDocumentVersion {

@@ -8,31 +8,23 @@ import type { Mesh } from '../../net/index.js';
 export const rejectionNoticeRateLimits = { burst: 5, perSecond: 0.5 } as const;
 const maxAuthFailures = 16;
 
-/** A log entry with the number of times that it has occurred. */
-export type CountedLogEntry<Entry> = Entry & { readonly count: number };
-
 /**
- * A bounded log of recent events, oldest first. A repeated event is counted in one entry, which moves to the
- * end.
+ * A bounded log of recent events, oldest first. Events that differ only in their time are counted in one entry, which
+ * moves to the end.
  */
-export class CountedLog<Entry extends object> {
+export class CountedLog<Entry extends { readonly atMs: number }> {
+  entries: readonly (Entry & { readonly count: number })[] = [];
   readonly #maxEntries: number;
-  readonly #isSame: (a: Entry, b: Entry) => boolean;
-  #entries: readonly CountedLogEntry<Entry>[] = [];
 
-  constructor(maxEntries: number, isSame: (a: Entry, b: Entry) => boolean) {
+  constructor(maxEntries: number) {
     this.#maxEntries = maxEntries;
-    this.#isSame = isSame;
   }
 
-  get entries(): readonly CountedLogEntry<Entry>[] {
-    return this.#entries;
-  }
-
-  add(value: Entry): void {
-    const same = this.#entries.find((entry) => this.#isSame(entry, value));
-    const others = this.#entries.filter((entry) => entry !== same);
-    this.#entries = [...others, { ...value, count: (same?.count ?? 0) + 1 }].slice(-this.#maxEntries);
+  add(event: Entry): void {
+    const identify = (entry: Entry): string => JSON.stringify({ ...entry, atMs: 0, count: 0 });
+    const same = this.entries.find((entry) => identify(entry) === identify(event));
+    const others = this.entries.filter((entry) => entry !== same);
+    this.entries = [...others, { ...event, count: (same?.count ?? 0) + 1 }].slice(-this.#maxEntries);
   }
 }
 
@@ -43,10 +35,7 @@ export function logAuthFailures(
   mesh: Pick<Mesh, 'on'>,
   nowMs: () => number,
 ): CountedLog<Omit<AuthFailure, 'count'>> {
-  const log = new CountedLog<Omit<AuthFailure, 'count'>>(
-    maxAuthFailures,
-    (a, b) => a.node === b.node && a.problem === b.problem && a.via === b.via,
-  );
+  const log = new CountedLog<Omit<AuthFailure, 'count'>>(maxAuthFailures);
   mesh.on({
     onAuthFailed: (node, problem, route) => {
       const via = route.by === 'tab' ? route.tab : null;

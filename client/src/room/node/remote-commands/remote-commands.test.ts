@@ -4,6 +4,7 @@ import { VirtualClock } from '../../../../testing/net/virtual-network.js';
 import {
   createSigner,
   createTabRecord,
+  noWitnesses,
   openTestRoom,
   outcomeOf,
   signChange,
@@ -71,6 +72,7 @@ function openTab(
   };
   const document = new RoomDocuments({
     loadChanges: (done) => done(ChangeAuthor),
+    witnesses: noWitnesses,
     code: testRoomCode,
     self,
     signer,

@@ -33,6 +33,7 @@ export type ChangeLoader = (done: (loaded: typeof ChangeAuthor | QuorateError) =
 export type NextVersion = AppliedChange & {
   readonly signRoomDocument: typeof signRoomDocument;
   readonly change: DocumentChange;
+  readonly by: NodeId;
   readonly isWitnessed: boolean;
 };
 
@@ -125,13 +126,8 @@ export class ChangeAuthor<Version extends AnyVersion> {
     const changes = applied.document.changes.map((each) =>
       each.by === self ? { ...each, count: number } : each,
     );
-    const next = {
-      ...applied,
-      signRoomDocument,
-      document: { ...applied.document, changes },
-      change,
-      isWitnessed,
-    };
+    const document = { ...applied.document, changes };
+    const next = { ...applied, document, change, by, isWitnessed, signRoomDocument };
     sign(base, next, (version) => {
       if (current() !== base && !this.#overrules(request, version)) return this.#attempt(request, done);
       if (version instanceof QuorateError) return done(version);

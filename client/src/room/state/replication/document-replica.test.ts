@@ -7,6 +7,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import {
   createRunEntry,
   createSigner,
+  noWitnesses,
   openTestRoom,
   runSigningSynchronously,
   signChange,
@@ -53,6 +54,7 @@ function tab(signer: Signer | null, stored: RoomDocumentVersion | null): Tab {
   const self = signer?.node ?? 'watcher'.repeat(3);
   const replica = new RoomDocumentReplica({
     loadChanges: (done) => queueMicrotask(() => done(ChangeAuthor)),
+    witnesses: noWitnesses,
     code: testRoomCode,
     self,
     // Sign and verify asynchronously, as a browser does, so that operations can overlap.

@@ -11,14 +11,14 @@ import { createSigningError, type RoomDocumentVersion, type Signer } from '../do
 import type { DoneCallback } from '../done-callback.js';
 import { CountedLog } from '../rejections.js';
 import type { ChangeAuthor, ChangeLoader, Intent, NextVersion } from './change-author.js';
-import { maxOwnChanges, type OwnChange, OwnChanges, type StoredChanges } from './own-changes.js';
 import {
-  createLapsedError,
-  createUnconfirmedError,
-  noWitnesses,
-  proposalTimeoutMs,
-  type Witnesses,
-} from './proposal.js';
+  type LostChange,
+  maxOwnChanges,
+  type OwnChange,
+  OwnChanges,
+  type StoredChanges,
+} from './own-changes.js';
+import { createLapsedError, createUnconfirmedError, proposalTimeoutMs, type Witnesses } from './proposal.js';
 import type { AnyVersion, Signed, VersionHolder } from './version.js';
 import { VersionInbox } from './version-inbox.js';
 
@@ -29,8 +29,11 @@ const studentChangeLimits = { burst: 32, perSecond: 1 } as const;
 /** The rate limit on repeating changes that one signer has overwritten. It could otherwise make this tab flood its peers. */
 const repetitionLimits = { burst: 2 * maxOwnChanges, perSecond: 10 } as const;
 
-export type DocumentReplicaOptions = {
+export type ReplicaOptions = {
   readonly loadChanges: ChangeLoader;
+  readonly code: string;
+  /** The host whose room has admitted this tab. */
+  readonly host: NodeId;
   readonly self: NodeId;
   /** Signs with this tab's key. Null if the page only observes. */
   readonly signer: Signer | null;
@@ -39,8 +42,7 @@ export type DocumentReplicaOptions = {
   readonly changed: Listeners<[]>;
   /** Returns the local time in ms since the Unix epoch. */
   readonly dateMs: () => number;
-  /** By default, the tab is alone. */
-  readonly witnesses?: Witnesses;
+  readonly witnesses: Witnesses;
   /** Holds the highest policy that this tab has seen, which may have arrived without its document. */
   readonly admission?: { readonly policy: RoomPolicy };
 };
@@ -70,13 +72,10 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   readonly onLost = this.#lost.add;
   /** The group whose document this is, or null for the room's. */
   abstract readonly key: GroupKey | null;
-  readonly #options: DocumentReplicaOptions & { readonly witnesses: Witnesses };
+  protected readonly options: ReplicaOptions;
   readonly #inbox: VersionInbox<Version>;
   readonly #own: OwnChanges;
-  readonly #log = new CountedLog<Omit<RejectedRoomUpdate, 'count'>>(
-    maxRejections,
-    (a, b) => a.kind === b.kind && a.from === b.from && a.message === b.message,
-  );
+  readonly #log = new CountedLog<Omit<RejectedRoomUpdate, 'count'>>(maxRejections);
   readonly #studentChanges = new KeyedTokenBuckets(studentChangeLimits);
   readonly #repetitions = new KeyedTokenBuckets(repetitionLimits);
   readonly #holder: VersionHolder<Version> = {
@@ -90,8 +89,8 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   #version: Version | null;
   #adoptedAtMs: number;
 
-  constructor(options: DocumentReplicaOptions, version: Version | null, changes: StoredChanges) {
-    this.#options = { witnesses: noWitnesses, ...options };
+  constructor(options: ReplicaOptions, version: Version | null, changes: StoredChanges) {
+    this.options = options;
     this.#own = new OwnChanges(changes);
     this.#version = version;
     this.#adoptedAtMs = options.dateMs();
@@ -139,13 +138,11 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
    * Returns the changes that restore what `winner` lacks of `loser`, regardless of who had signed that. `ownSince` has
    * this tab's changes that `loser` lacks, or is null if they are not all remembered.
    */
-  protected findMerge(
-    _loser: Version,
-    _winner: Version,
-    _ownSince: readonly OwnChange[] | null,
-  ): DocumentChange[] {
-    return [];
-  }
+  protected findMerge?(
+    loser: Version,
+    winner: Version,
+    ownSince: readonly OwnChange[] | null,
+  ): DocumentChange[];
 
   get version(): Version | null {
     return this.#version;
@@ -166,7 +163,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
 
   /** Calls `done` once this tab has a witness's version. That may be a newer one than it had. */
   confirm(done: DoneCallback): void {
-    const { witnesses } = this.#options;
+    const { witnesses } = this.options;
     const base = this.#version;
     if (base === null || witnesses.isSoleSigner()) return done(null);
     const isOutdated = (): boolean => this.#version !== base || this.#isClosed;
@@ -185,7 +182,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   close(by: NodeId | null): void {
     this.#isClosed = true;
     this.#author?.refuseUnwitnessed(createLapsedError());
-    if (this.#author?.hasUnsharedControl && by !== null && by !== this.#options.self)
+    if (this.#author?.hasUnsharedControl && by !== null && by !== this.options.self)
       this.#lost.emit('conflict', by, 'The group had moved on to another activity.');
   }
 
@@ -199,7 +196,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
    * error if `by` lacks permission, the change does not apply, or this tab cannot sign or find a witness.
    */
   change(change: DocumentChange, by: NodeId, done: DoneCallback, options: ChangeOptions = {}): void {
-    const { witnesses, dateMs } = this.#options;
+    const { witnesses, dateMs } = this.options;
     // A breakpoint can be hit only once, which limits those reports.
     const isLimited =
       !isControl(change) &&
@@ -213,16 +210,16 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
 
   /** Adds an entry to `rejectedUpdates`. */
   note(kind: RejectedRoomUpdate['kind'], from: NodeId, message: string): void {
-    this.#log.add({ kind, from, message, atMs: this.#options.dateMs() });
-    this.#options.changed.emit();
+    this.#log.add({ kind, from, message, atMs: this.options.dateMs() });
+    this.options.changed.emit();
   }
 
   #make(intent: Intent, done: DoneCallback): void {
     if (this.#author !== null) return this.#author.make(intent, done);
-    this.#options.loadChanges((Author) => {
+    this.options.loadChanges((Author) => {
       if (Author instanceof QuorateError) return done(Author);
       this.#author ??= new Author({
-        ...this.#options,
+        ...this.options,
         ...this.#holder,
         own: this.#own,
         isClosed: () => this.#isClosed,
@@ -235,7 +232,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   }
 
   #signAcceptable(base: Version, next: NextVersion, done: (version: Version | QuorateError) => void): void {
-    const { signer } = this.#options;
+    const { signer } = this.options;
     if (signer === null) return done(createPermissionDeniedError());
     this.sign(signer, base, next, (version) => {
       if (version instanceof QuorateError) return done(version);
@@ -249,15 +246,15 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   #adopt(version: Version, mustBroadcast: boolean): void {
     const replaced = this.#version;
     this.#version = version;
-    this.#adoptedAtMs = this.#options.dateMs();
-    const lost = replaced === null || this.#options.signer === null ? [] : this.#takeLost(replaced, version);
+    this.#adoptedAtMs = this.options.dateMs();
+    const lost = replaced === null || this.options.signer === null ? [] : this.#takeLost(replaced, version);
     this.#adopted.emit(version, mustBroadcast);
     this.#recover(lost, version);
   }
 
   /** Returns the changes that this tab must make again because `winner` has taken the place of `replaced`. */
-  #takeLost(replaced: Version, winner: Version): readonly Omit<OwnChange, 'number'>[] {
-    const { self } = this.#options;
+  #takeLost(replaced: Version, winner: Version): readonly LostChange[] {
+    const { self } = this.options;
     const lost = this.#own.takeLost(
       this.#own.readCount(replaced.document, self),
       this.#own.readCount(winner.document, self),
@@ -267,10 +264,10 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     return [...restoration, ...lost.filter(({ change }) => change !== null && !isControl(change))];
   }
 
-  #findRestoration(loser: Version, winner: Version): Omit<OwnChange, 'number'>[] {
-    const by = this.#options.self;
+  #findRestoration(loser: Version, winner: Version): LostChange[] {
+    const by = this.options.self;
     const ownSince = this.#own.listAfter(this.#own.readCount(loser.document, by));
-    return this.findMerge(loser, winner, ownSince).map((change) => ({
+    return (this.findMerge?.(loser, winner, ownSince) ?? []).map((change) => ({
       change,
       by,
       precondition: this.getPrecondition(change),
@@ -280,8 +277,8 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   }
 
   /** Makes each lost change again if it is durable or recent, and reports those that do not take effect. */
-  #recover(lost: readonly Omit<OwnChange, 'number'>[], winner: Version): void {
-    const { witnesses, dateMs } = this.#options;
+  #recover(lost: readonly LostChange[], winner: Version): void {
+    const { witnesses, dateMs } = this.options;
     for (const { change, ...intent } of lost) {
       const report = (kind: 'conflict' | 'lost', message: string): void => {
         if (!intent.isAutomatic) this.#lost.emit(kind, winner.signer, message);

@@ -1,7 +1,6 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { QuorateError } from '../../../api/error.js';
 import { inheritChanges } from '../changes/change-rules.js';
-import type { DocumentChange } from '../changes/changes.js';
 import { isController } from '../changes/permissions.js';
 import {
   combineDocuments,
@@ -28,9 +27,8 @@ import {
   type SignedBody,
   type Signer,
 } from '../document/signed.js';
-import type { DoneCallback } from '../done-callback.js';
 import type { NextVersion } from './change-author.js';
-import { type ChangeOptions, DocumentReplica, type DocumentReplicaOptions } from './document-replica.js';
+import { DocumentReplica, type ReplicaOptions } from './document-replica.js';
 import { noGroupDocument, type StoredGroupDocument } from './group-report.js';
 import type { MemberRecords } from './member-records.js';
 
@@ -46,13 +44,10 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   readonly earlierAbsentees: readonly NodeId[];
   readonly #stored: StoredGroupDocument;
   readonly #records: MemberRecords;
-  readonly #dateMs: () => number;
-  /** The tabs on whose behalf this tab has made changes, which it may have to reapply. */
-  readonly #requesters = new Set<NodeId>();
 
   /** `history` lists the documents that this tab has had as a member of any group, oldest first. */
   constructor(
-    options: DocumentReplicaOptions,
+    options: ReplicaOptions,
     room: RoomDocumentVersion,
     key: GroupKey,
     history: readonly StoredGroupDocument[],
@@ -83,13 +78,7 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
         .at(-1) ?? [];
     this.#records = records;
     this.key = key;
-    this.#dateMs = options.dateMs;
     this.room = room;
-  }
-
-  /** Lists each seat once, so that one student's former keys cannot displace another author. */
-  #toAuthors(nodes: readonly NodeId[]): NodeId[] {
-    return [...new Set(nodes.map((node) => getCurrentKey(this.room.document, node)))].slice(-maxAuthors);
   }
 
   /** The newest signed version, which may belong to an earlier generation. */
@@ -101,11 +90,6 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   /** Returns whether `lastSigned` takes the place of a stored document. */
   supersedes(stored: StoredGroupDocument): boolean {
     return stored === this.#stored;
-  }
-
-  override change(change: DocumentChange, by: NodeId, done: DoneCallback, options?: ChangeOptions): void {
-    if (isController(this.version && this.combine(this.version), by)) this.#requesters.add(by);
-    super.change(change, by, done, options);
   }
 
   override combine({ document }: GroupDocumentVersion): RoomDocumentVersion {
@@ -123,7 +107,7 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
     const { version: number, lab, lesson } = version.document;
     const counters = rankFields.map((field) => version.document[field]);
     // A member could otherwise use up the numbers. The clock is a limit that correct tabs never reach, and that rises.
-    if (Math.max(number, ...counters, lab?.revision ?? 0, lesson?.revision ?? 0) > this.#dateMs())
+    if (Math.max(number, ...counters, lab?.revision ?? 0, lesson?.revision ?? 0) > this.options.dateMs())
       throw new InvalidDocumentVersionError('its version number is too high');
     // This is no sign of forgery: the sender may know of a change in the seating that this tab has yet to receive.
     return isController(this.combine(version), version.signer) ? version : null;
@@ -136,7 +120,11 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
     done: (version: GroupDocumentVersion | QuorateError | null) => void,
   ): void {
     const before = base.document;
-    const authors = this.#toAuthors([...before.authors, base.signer, ...this.#requesters]);
+    // Each seat is listed once, so that one student's former keys cannot displace another author.
+    const seats = [...before.authors, base.signer, next.by].map((node) =>
+      getCurrentKey(this.room.document, node),
+    );
+    const authors = [...new Set(seats)].slice(-maxAuthors);
     const reached =
       next.change.kind === 'setLab'
         ? listNewResults(next.change.lab, this.combine(base).document.group?.lab)

@@ -7,7 +7,7 @@ import { deriveNodeId } from '../../../node/index.js';
 import { type AuthoredRecord, type MemberFacts, MemberRecordSchema } from '../document/member-record.js';
 import { createSigningError, decodeOrWarn, parsePart, type SignedBody } from '../document/signed.js';
 import type { DoneCallback } from '../done-callback.js';
-import type { RoomDocumentReplicaOptions } from './room-replica.js';
+import type { ReplicaOptions } from './document-replica.js';
 
 /** Prevents a signature on a record from being used as any other statement. */
 const tag = new TextEncoder().encode('quorate member record 1\n');
@@ -16,18 +16,17 @@ const maxRecordBytes = 12 * 1024;
 const maxQueuedUpdates = 64;
 
 type SignedRecord = AuthoredRecord & { readonly signed: SignedBody };
-type Options = Pick<RoomDocumentReplicaOptions, 'self' | 'host' | 'signer' | 'verify' | 'dateMs'>;
 
 /** This tab's own `MemberRecord`, and the latest one of each author whom its group reads. */
 export class MemberRecords {
   readonly #changed = new Listeners<[signed: SignedBody, isOwn: boolean]>();
   readonly onChange = this.#changed.add;
-  readonly #options: Options;
+  readonly #options: ReplicaOptions;
   readonly #byAuthor = new Map<NodeId, SignedRecord>();
   readonly #updates = new FairTaskQueue(maxQueuedUpdates);
   #authors: readonly NodeId[] = [];
 
-  constructor(options: Options, stored: readonly SignedBody[]) {
+  constructor(options: ReplicaOptions, stored: readonly SignedBody[]) {
     this.#options = options;
     for (const record of stored.flatMap((signed) => this.#decode(signed) ?? []))
       this.#byAuthor.set(record.author, record);

@@ -38,6 +38,7 @@ export type OwnChange = {
   /** When the change was first requested, on this page's monotonic clock. */
   readonly atMs: number;
 };
+export type LostChange = Omit<OwnChange, 'number'>;
 
 /** The latest changes that this tab has signed in one document. They are stored on disk with it. */
 export class OwnChanges {
@@ -85,7 +86,7 @@ export class OwnChanges {
    * Removes and returns the changes that are lost when this tab's counter in the document goes from `before` to `after`.
    * If the loss extends beyond the remembered changes, one entry without a `change` stands for the others.
    */
-  takeLost(before: number, after: number): readonly Omit<OwnChange, 'number'>[] {
+  takeLost(before: number, after: number): readonly LostChange[] {
     const lost = this.#changes.filter(({ number }) => number > after);
     this.#changes = this.#changes.filter(({ number }) => number <= after);
     const isNeverStored = before > this.#lastNumber;

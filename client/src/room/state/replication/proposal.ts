@@ -31,12 +31,6 @@ export type Witnesses = {
   propose(proposal: Proposal, done: (outcome: ProposalOutcome) => void): void;
 };
 
-export const noWitnesses: Witnesses = {
-  now: () => 0,
-  isSoleSigner: () => true,
-  propose: (_, done) => done('alone'),
-};
-
 export function createLapsedError(): QuorateError {
   return new QuorateError('conflict', 'Someone else changed this first, so your change was not applied.');
 }

@@ -15,13 +15,10 @@ import {
   verifyDocumentSignatures,
 } from '../document/signed.js';
 import type { NextVersion } from './change-author.js';
-import { DocumentReplica, type DocumentReplicaOptions } from './document-replica.js';
+import { DocumentReplica, type ReplicaOptions } from './document-replica.js';
 import type { OwnChange, StoredChanges } from './own-changes.js';
 
-export type RoomDocumentReplicaOptions = DocumentReplicaOptions & {
-  readonly code: string;
-  /** The host whose room has admitted this tab. */
-  readonly host: NodeId;
+export type RoomDocumentReplicaOptions = ReplicaOptions & {
   /** The verified version that this tab loaded from disk, if any. */
   readonly stored: RoomDocumentVersion | null;
   readonly storedChanges?: StoredChanges;
@@ -30,21 +27,13 @@ export type RoomDocumentReplicaOptions = DocumentReplicaOptions & {
 /** This tab's replica of the room document, which the host and co-hosts sign. */
 export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
   override readonly key = null;
-  readonly #self: NodeId;
-  readonly #code: string;
-  readonly #host: NodeId;
-  readonly #admission: RoomDocumentReplicaOptions['admission'];
 
   constructor(options: RoomDocumentReplicaOptions) {
-    const { self, stored, host, code, storedChanges = [] } = options;
+    const { self, stored, storedChanges = [] } = options;
     // A removed tab may have been readmitted since, so discard its version and wait for a newer one.
     const wasRemoved = stored?.document.removed.includes(self) === true;
     super(options, wasRemoved ? null : stored, wasRemoved ? [] : storedChanges);
-    this.#self = self;
     this.onLost((kind, by, message) => this.note(kind, by, message));
-    this.#code = code;
-    this.#host = host;
-    this.#admission = options.admission;
   }
 
   protected override compare = compareDocumentVersions;
@@ -63,12 +52,13 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
     version: RoomDocumentVersion,
     ownSince: readonly OwnChange[] | null,
   ): DocumentChange[] {
+    const { self } = this.options;
     const { document } = version;
     const signers = listSigners(version);
     // A dismissed co-host may have written any part of the losing version.
     const isDismissed = (id: NodeId) =>
       !signers.includes(id) && document.admission.formerCoHosts.includes(id);
-    if (!signers.includes(this.#self) || !signers.includes(signer) || coHostList.coHosts.some(isDismissed))
+    if (!signers.includes(self) || !signers.includes(signer) || coHostList.coHosts.some(isDismissed))
       return [];
     const { witnessed, groupWork, runs, speed, poll, lesson } = loser;
     const activity = { witnessed, groupWork, runs, speed, poll, lesson };
@@ -76,7 +66,7 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
       witnessed > document.witnessed ? [{ kind: 'restoreActivity', activity }] : [];
     // Another signer's change that the loser lacks may have lifted a restriction on purpose.
     const hasOtherChanges = document.changes.some(
-      ({ by, count }) => by !== this.#self && count > countChangesBySigner(loser, by),
+      ({ by, count }) => by !== self && count > countChangesBySigner(loser, by),
     );
     if (!ownSince?.length || hasOtherChanges) return changes;
     const readmitted = ownSince.flatMap(({ change }) => (change?.kind === 'admit' ? change.node : []));
@@ -92,10 +82,10 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
   }
 
   protected override decode(from: NodeId, signed: SignedDocument): RoomDocumentVersion | null {
-    const version = decodeDocumentVersion(signed, this.#code);
+    const version = decodeDocumentVersion(signed, this.options.code);
     if (isActivityTooLarge(version.document)) throw new InvalidDocumentVersionError('it is too large');
     const { host } = version.document;
-    if (host === this.#host) return version;
+    if (host === this.options.host) return version;
     this.refuse(from, 'other-host', `a room document from another host, ${host}`);
     return null;
   }
@@ -110,7 +100,7 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
     const isRanked = isWitnessed && change.kind !== 'appoint';
     const witnessedStep = change.kind === 'reaffirm' ? change.kind : 'control';
     const step = changesAdmission(change) ? 'admission' : isRanked ? witnessedStep : null;
-    const newest = this.#admission?.policy ?? base.policy;
+    const newest = this.options.admission?.policy ?? base.policy;
     signRoomDocument(signer, base, { document, coHosts, step }, newest, (version) => {
       if (!version || step !== 'admission' || comparePolicies(version.policy, newest) > 0)
         return done(version);
