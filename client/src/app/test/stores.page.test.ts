@@ -2,6 +2,7 @@ import { signal } from '@preact/signals';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { fakeTabInfo } from '../../../testing/api-fixtures.js';
 import type { ClusterStatus, GroupInfo, TraceScope } from '../../api/types.js';
+import { idleStatus } from '../../room/observation/index.js';
 import { controlRun, performAction } from '../../workbench/actions/action.js';
 import { reducers } from '../../workbench/reducers.js';
 import { createStores, type Stores } from '../../workbench/stores/index.js';
@@ -18,7 +19,7 @@ beforeEach(() => {
 
 /** Creates the stores over a fake cluster, in which the test starts and stops runs and answers commands. */
 function makeStores() {
-  const status = signal({ run: null, voters: [], isMember: true } as unknown as ClusterStatus);
+  const status = signal<ClusterStatus>({ ...idleStatus, isMember: true });
   const observed: TraceScope[] = [];
   const groups = signal<readonly GroupInfo[]>([]);
   const answers: ((index: number) => void)[] = [];
