@@ -11,7 +11,7 @@ export {
   StoredTabSchema,
   verifyPolicy,
 } from './members/index.js';
-export { ByzantineRecordsSchema, emptyByzantineRecords } from './node/index.js';
+export { ByzantineRecordsSchema } from './node/index.js';
 export { Room } from './room.js';
 export type { PageEnvironment, SpareLaunch } from './room-options.js';
 export { RoomSignals } from './room-signals.js';

@@ -36,7 +36,7 @@ const typesAcrossGroups: ReadonlySet<ControlMessage['type']> = new Set([
 export class MessageRouter {
   readonly #components: RoomComponents;
   /** Linked tabs that run another version and cannot read this tab's messages. */
-  readonly #otherVersions = new Set<NodeId>();
+  readonly otherVersions = new Set<NodeId>();
   readonly #recordsChanged: Throttle;
   #catchUpRounds = 0;
 
@@ -60,21 +60,15 @@ export class MessageRouter {
     controlPlane.messages.add((from, message) => this.#receive(from, message));
     controlPlane.onLinkChange((peer, isUp, hasLeft) => this.#linkChanged(peer, isUp, hasLeft));
     controlPlane.onRefused((by, refusal) => this.#receiveRefusal(by, refusal));
-    controlPlane.onBadMessage(logBadMessage);
-    const { self, quotas, quotaReports } = components;
-    quotas.exceeded.add((overrun) => quotaReports.add(self, overrun));
-    // Gossip and tunnels have their own limits for each neighbour.
-    controlPlane.onBadMessage((member, { plane, code }) => {
+    controlPlane.onBadMessage((member, { plane, code, message }) => {
+      console.warn(`Dropped an invalid message from ${member} (${plane}, ${code}): ${message}`);
+      // Gossip and tunnels have their own limits for each neighbour.
       if (plane === 'control' && code === 'too-often')
-        quotaReports.add(self, { member, quota: 'messages', isCertain: false });
+        components.quotas.exceeded.emit({ member, quota: 'messages', isCertain: false });
     });
     components.groupSync.onMet((peer) => this.#greetGroupPeer(peer));
     components.presence.onRecord((tab) => this.#recordChanged(tab));
     tunnels.onTunnelChange((peer) => this.#tunnelChanged(peer));
-  }
-
-  get hasPeerWithOtherVersion(): boolean {
-    return this.#otherVersions.size > 0;
   }
 
   #linkChanged(peer: NodeId, isUp: boolean, hasLeft: boolean): void {
@@ -89,14 +83,14 @@ export class MessageRouter {
       links.linkUp(peer);
     } else {
       groupSync.linkLost(peer);
-      this.#otherVersions.delete(peer);
+      this.otherVersions.delete(peer);
       this.#components.clocks.forget(peer);
       commands.pending.linkLost(peer);
       this.#components.proposals.linkLost(peer);
       this.#components.document.forget(peer);
       trace.fetcher.linkLost(peer);
       // The roster normally triggers this cleanup, but this peer never sent a record.
-      if (presence.roster.get(peer) === undefined) trace.forget(peer);
+      if (this.#components.roster.get(peer) === undefined) trace.forget(peer);
       if (hasLeft) presence.markLeft(peer);
     }
     links.update();
@@ -113,11 +107,8 @@ export class MessageRouter {
       controlPlane.send(peer, { type: 'hello', document: document.version?.signed ?? null, tab });
     // In a large room, a tab requests all records on its first link, instead of receiving them on every link.
     const shared = reachability.isLargeRoom ? [] : presence.sharedRecords(peer).map(({ origin }) => origin);
-    const isListed = (id: NodeId): boolean => reachability.members.some(({ nodeId }) => nodeId === id);
-    antiEntropy.sendRecords(
-      peer,
-      shared.filter((id) => id === self || !isListed(id)),
-    );
+    const unlisted = shared.filter((id) => id === self || !reachability.isListed(id));
+    antiEntropy.sendRecords(peer, unlisted);
     if (reachability.isLargeRoom && reachability.peers.size === 1) antiEntropy.sendDigest();
     if (this.#catchUpRounds === 0) this.#scheduleCatchUp();
     this.#catchUpRounds = catchUp.rounds;
@@ -207,9 +198,6 @@ export class MessageRouter {
       case 'breakpointHit':
         dataPlane.onBreakpointHit(from, message.run, message.breakpoint);
         break;
-      case 'flash':
-        if (message.node === from) this.#components.flashed.emit(from, message.serial);
-        break;
       case 'proofs':
         return trace.receiveProofs(from, message.events);
       case 'evidence':
@@ -223,8 +211,8 @@ export class MessageRouter {
 
   #receiveRefusal(by: NodeId, { plane, code, message }: RejectionNotice): void {
     console.warn(`${by} dropped something that this tab sent (${plane}, ${code}): ${message}`);
-    if (code !== 'wrong-version' || this.#otherVersions.has(by)) return;
-    this.#otherVersions.add(by);
+    if (code !== 'wrong-version' || this.otherVersions.has(by)) return;
+    this.otherVersions.add(by);
     this.#components.changed.emit();
   }
 
@@ -247,8 +235,4 @@ export class MessageRouter {
     dataPlane.peers.updatePeer(tab.id);
     this.#recordsChanged.request();
   }
-}
-
-function logBadMessage(from: NodeId, { plane, code, message }: RejectionNotice): void {
-  console.warn(`Dropped an invalid message from ${from} (${plane}, ${code}): ${message}`);
 }

@@ -30,7 +30,6 @@ export function createRoomComponents(options: RoomOptions) {
   const { self, code, identity, admission, mesh, maxFullMeshSize, createTunnelMesh, createNode } = options;
   const { scheduler, verify, isHidden, random } = options.page;
   const changed = new Listeners<[]>();
-  const flashed = new Listeners<[node: NodeId, serial: number]>();
 
   // What this tab knows about the room. These components send nothing.
   const document = createDocuments(options, changed, (): Witnesses => proposals);
@@ -72,6 +71,7 @@ export function createRoomComponents(options: RoomOptions) {
     controlPlane.refuse(from, { plane: 'document', code, message }),
   );
   nodes.onChange(() => links.setLeader(findLeader(nodes.read(document.ownRun?.id))));
+  quotas.exceeded.add((overrun) => quotaReports.add(self, overrun));
   roster.onForget((node) => trace.forget(node));
   admission.onChange(() => presence.forgetRevoked(admission.policy.removed));
   controlPlane.overlay.onRequestedPeersChange(() => links.updateSoon());
@@ -84,7 +84,6 @@ export function createRoomComponents(options: RoomOptions) {
 
   return {
     ...services,
-    flashed,
     nodes,
     roundTrips: new RoundTrips(services),
     admitted,

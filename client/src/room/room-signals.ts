@@ -45,7 +45,8 @@ export class RoomSignals {
   /** Subscribes to changes of the room's table of nodes. */
   readonly onNodesChange = this.#nodesChanged.add;
   readonly #published = new Map<string, string>();
-  #room: Room | null = null;
+  /** The room that the signals follow, or null until this tab has joined. */
+  followed: Room | null = null;
   #shown: TraceScope = 'own';
 
   constructor(api: Quorate) {
@@ -53,25 +54,20 @@ export class RoomSignals {
     this.status = signal(api.status());
   }
 
-  /** The room that the signals follow, or null until this tab has joined. */
-  get followed(): Room | null {
-    return this.#room;
-  }
-
   /** Returns the system time in ms since the Unix epoch, or null before joining. */
   dateMs(): number | null {
-    return this.#room?.page.scheduler.dateMs() ?? null;
+    return this.followed?.page.scheduler.dateMs() ?? null;
   }
 
   /** Declares which nodes' traces the screen needs, so that other traces are not transferred. */
   setTraceScope(shown: TraceScope): void {
     this.#shown = shown;
-    this.#room?.trace.setScope(shown);
+    this.followed?.trace.setScope(shown);
   }
 
   /** Sets the picture that this tab reports to the teacher at a lab's result. */
   setReportedPicture(picture: string | null): void {
-    if (this.#room !== null) this.#room.groupReports.picture = picture;
+    if (this.followed !== null) this.followed.groupReports.picture = picture;
   }
 
   /** Starts updating the signals from `room`. `api` must already be attached to the same room. */
@@ -111,7 +107,7 @@ export class RoomSignals {
       else if (!events.every(({ isIdle }) => isIdle)) reading.request();
       this.#traced.emit(events);
     });
-    this.#room = room;
+    this.followed = room;
     this.isSpectator.value = room.nodeHandle === null;
     room.trace.setScope(this.#shown);
     this.#refresh(room);

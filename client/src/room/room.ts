@@ -68,6 +68,7 @@ export class Room {
   readonly launchSpare: RoomOptions['launchSpare'];
   /** The remote commands. Use `change` to change the document. */
   readonly commands: Omit<RoomComponents['commands'], 'change'>;
+  readonly controlPlane: Pick<RoomComponents['controlPlane'], 'send' | 'broadcast'>;
   readonly presence: TabPresenceTracker;
   readonly #components: RoomComponents;
   readonly #stopped = new Listeners<[]>();
@@ -81,7 +82,6 @@ export class Room {
   readonly #options: RoomOptions;
   /** Subscribes to changes in `info()` or the document. Returns an unsubscribe function. */
   readonly onChange: Listeners<[]>['add'];
-  readonly onFlash: Listeners<[node: NodeId, serial: number]>['add'];
   #hasDocument = false;
   #isOver = false;
   #halted = false;
@@ -110,9 +110,9 @@ export class Room {
     this.groupReports = components.groupReports;
     this.launchSpare = options.launchSpare;
     this.commands = components.commands;
+    this.controlPlane = components.controlPlane;
     this.presence = components.presence;
     this.onChange = components.changed.add;
-    this.onFlash = components.flashed.add;
     this.#router = new MessageRouter(components);
     components.document.onRoomVersion((version, mustBroadcast) => {
       if (mustBroadcast) this.#spread(version);
@@ -141,15 +141,7 @@ export class Room {
       if (page.isHidden() && this.document?.group) presence.own.publish();
       this.trace.follow();
     });
-    this.#scheduleRepair();
-  }
-
-  #scheduleRepair(): void {
-    this.page.scheduler.after(repairIntervalMs, () => {
-      if (this.#halted) return;
-      this.#repair();
-      this.#scheduleRepair();
-    });
+    page.scheduler.after(repairIntervalMs, () => this.#repair());
   }
 
   get nodeHandle(): NodeHandle | null {
@@ -190,7 +182,7 @@ export class Room {
   /** True if a linked tab, or one that failed to link, runs another version of Quorate. */
   get hasMixedVersions(): boolean {
     const links = [...this.#options.mesh.links().values()];
-    return this.#router.hasPeerWithOtherVersion || links.some(({ problem }) => problem === 'other-version');
+    return this.#router.otherVersions.size > 0 || links.some(({ problem }) => problem === 'other-version');
   }
 
   /** The run that this tab takes part in. Null if no run is active or the tab is in no group. */
@@ -324,28 +316,17 @@ export class Room {
     else replica.change({ kind: 'reaffirm' }, this.self, done);
   }
 
-  /** Asks a linked tab for the signed records of these tabs. */
-  requestRecords(peer: NodeId, tabs: NodeId[]): void {
-    this.#components.controlPlane.send(peer, { type: 'requestRecords', tabs });
-  }
-
   /** Sends a version of the room document to a tab, if there is a link to it. */
   sendVersion(peer: NodeId, { signed: document }: RoomDocumentVersion): void {
     if (this.reachability.peers.has(peer))
-      this.#components.controlPlane.send(peer, { type: 'sync', document, tabs: [], wantsReply: false });
-  }
-
-  flash(serial: number): void {
-    this.#components.controlPlane.broadcast({ type: 'flash', node: this.self, serial });
-    this.#components.flashed.emit(this.self, serial);
+      this.controlPlane.send(peer, { type: 'sync', document, tabs: [], wantsReply: false });
   }
 
   /** Leaves the room permanently. Other tabs show this tab as having left rather than crashed. */
   leave(done?: () => void): void {
-    const { presence, controlPlane } = this.#components;
+    const { controlPlane } = this.#components;
     this.#stopped.emit();
-    presence.own.write({ left: true });
-    presence.own.publish();
+    this.presence.own.publish({ left: true });
     this.nodeHandle?.crash(leftRoomCrashReason);
     controlPlane.broadcaster.whenSent(() => {
       controlPlane.overlay.stop();
@@ -437,6 +418,7 @@ export class Room {
 
   /** Runs periodically to detect and repair lost messages. */
   #repair(): void {
+    if (this.#halted) return;
     const { presence, antiEntropy, dataPlane } = this.#components;
     this.links.update();
     this.#signaling.update();
@@ -452,5 +434,6 @@ export class Room {
     this.answers.publishCount();
     this.byzantine.own.refreshCollusion();
     dataPlane.reportBreakpointHits();
+    this.page.scheduler.after(repairIntervalMs, () => this.#repair());
   }
 }

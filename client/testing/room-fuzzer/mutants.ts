@@ -251,7 +251,7 @@ export const roomMutants: readonly BaseMutant[] = [
   {
     name: 'trust-stale-member-list',
     description: "The server's member list is discarded when the connection to the server is lost.",
-    edits: [{ file: 'room/members/tabs/reachability', find: 'this.#members = [];', replace: ';' }],
+    edits: [{ file: 'room/members/tabs/reachability', find: 'this.members = [];', replace: ';' }],
     maxSeeds: 500,
     foundBy: ['one-document', 'roster-converges', 'all-linked'],
   },
@@ -300,7 +300,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/members/tabs/reachability',
-        find: '...this.#members.map(({ nodeId }) => nodeId)',
+        find: '...this.members.map(({ nodeId }) => nodeId)',
         replace: '...this.#joinOrder',
       },
     ],

@@ -11,7 +11,6 @@ import {
   type SignedBroadcast,
   toGossip,
 } from '../../src/room/members/tabs/signed-broadcast.js';
-import { emptyByzantineRecords } from '../../src/room/node/byzantine/byzantine-records.js';
 import type { PageEnvironment } from '../../src/room/room-options.js';
 import { applyDocumentChange } from '../../src/room/state/changes/apply-change.js';
 import type { DocumentChange } from '../../src/room/state/changes/changes.js';
@@ -130,6 +129,16 @@ export function signBroadcast(
   return { ...broadcast, signature: createFakeSignature(key, encodeBroadcastStatement(room, broadcast)) };
 }
 
+/** Creates a small broadcast that a test can recognise with `readProbe`. */
+export function createProbe(serial: number): Extract<RoomBroadcast, { type: 'summary' }> {
+  return { type: 'summary', events: [], faultCounts: { probe: serial } };
+}
+
+/** Returns a list with the serial number of a probe. It is empty for any other summary. */
+export function readProbe(message: Pick<ReturnType<typeof createProbe>, 'faultCounts'>): number[] {
+  return Object.entries(message.faultCounts).flatMap(([key, serial]) => (key === 'probe' ? serial : []));
+}
+
 export function createGossipMessage(signed: SignedBroadcast): ControlMessage {
   return {
     type: 'overlay',
@@ -184,7 +193,7 @@ export function createPollAnswers(
   write = (done: DoneCallback): void => done(null),
 ): PollAnswers {
   const first = openTestRoom(createSigner());
-  let secrets = { byzantine: emptyByzantineRecords, answers: emptyStoredAnswers };
+  let secrets = { answers: emptyStoredAnswers };
   return new PollAnswers({
     self,
     commands,

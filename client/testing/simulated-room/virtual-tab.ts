@@ -15,7 +15,6 @@ import { createCommands } from '../../src/room/api/commands.js';
 import {
   compareDocumentVersions,
   createRoomDocument,
-  emptyByzantineRecords,
   emptyStoredAnswers,
   emptyStoredGroups,
   emptyStoredMembers,
@@ -43,7 +42,7 @@ import type { VirtualServerConnection } from './simulated-signaling-server.js';
 import { startSingleUpkeep } from './single-upkeep.js';
 
 const noSecrets = {
-  byzantine: emptyByzantineRecords,
+  byzantine: [],
   answers: emptyStoredAnswers,
   groups: emptyStoredGroups,
   recovery: emptyStoredRecovery,

@@ -8,7 +8,6 @@ import {
   ByzantineRecordsSchema,
   compareDocumentVersions,
   decodeDocumentVersion,
-  emptyByzantineRecords,
   emptyStoredAnswers,
   emptyStoredGroups,
   emptyStoredMembers,
@@ -63,7 +62,7 @@ export const emptyStoredRoom: StoredRoom = {
   ticket: null,
   admitted: emptyStoredMembers,
   tabs: [],
-  byzantine: emptyByzantineRecords,
+  byzantine: [],
   answers: emptyStoredAnswers,
   groups: emptyStoredGroups,
   recovery: emptyStoredRecovery,
@@ -107,7 +106,7 @@ export class RoomStorage {
       tabs: parseOrNull(v.array(StoredTabSchema), stored.tabs) ?? [],
       // If the Byzantine settings are unreadable, the node starts as a correct node and the host can set them
       // again.
-      byzantine: parseOrNull(ByzantineRecordsSchema, stored.byzantine) ?? emptyByzantineRecords,
+      byzantine: parseOrNull(ByzantineRecordsSchema, stored.byzantine) ?? [],
       answers: parseOrNull(StoredPollAnswersSchema, stored.answers) ?? emptyStoredAnswers,
       groups: parseOrNull(StoredGroupsSchema, stored.groups) ?? emptyStoredGroups,
       recovery: parseOrNull(StoredRecoverySchema, stored.recovery) ?? emptyStoredRecovery,

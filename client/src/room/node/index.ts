@@ -2,7 +2,6 @@ export { ByzantineController } from './byzantine/byzantine-controller.js';
 export {
   type ByzantineRecords,
   ByzantineRecordsSchema,
-  emptyByzantineRecords,
 } from './byzantine/byzantine-records.js';
 export { DataPlane } from './data-plane/data-plane.js';
 export { maxKeptRuns } from './data-plane/run-disks.js';

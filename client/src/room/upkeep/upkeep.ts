@@ -150,7 +150,7 @@ function requestMissingRecords(room: Room): void {
       const nodes = missing.filter((node) => !requested.has(`${peer} ${node}`));
       if (nodes.length === 0) continue;
       for (const node of nodes) requested.add(`${peer} ${node}`);
-      room.requestRecords(peer, nodes);
+      room.controlPlane.send(peer, { type: 'requestRecords', tabs: nodes });
       scheduler.after(recordRetryMs, () => {
         for (const node of nodes) requested.delete(`${peer} ${node}`);
         requestCheck();

@@ -110,8 +110,9 @@ export class OwnRecord {
     if (this.#isOutdated() || (this.#isDeferred && !reachability.isLargeRoom)) this.writeLazily();
   }
 
-  /** Broadcasts the record immediately. */
-  publish(): void {
+  /** Broadcasts the record immediately, after writing `change` if it is given. */
+  publish(change?: Partial<Status>): void {
+    if (change !== undefined) this.write(change);
     this.#cancelTimer?.();
     this.#cancelTimer = null;
     this.#isUnpublished = false;

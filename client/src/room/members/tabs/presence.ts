@@ -68,9 +68,9 @@ export class TabPresenceTracker {
 
   /** Returns the `RoomInfo` fields that are derived from the tabs' records. */
   info(): Pick<RoomInfo, 'tabs' | 'removed' | ProjectorField> {
-    const projectorOverlay =
-      this.#hosts().find((record) => record.projectorOverlay !== null)?.projectorOverlay ?? null;
-    const panel = this.#latestPanel();
+    const hosts = this.#hosts();
+    const replaying = hosts.find(({ projectorReplay }) => projectorReplay !== null);
+    const panel = this.#latestPanel(hosts);
     const inputs = [this.roster.list(), this.#context.document.version?.digest];
     if (inputs.some((input, i) => input !== this.#named.inputs[i]))
       this.#named = { inputs, names: this.#displayNames() };
@@ -78,8 +78,8 @@ export class TabPresenceTracker {
     return {
       tabs: this.#withReplacedNodes(this.#tabs(names)),
       removed: this.#removed(names),
-      projectorReplay: this.#projectorReplay(),
-      projectorOverlay,
+      projectorReplay: replaying?.projectorReplay ? { ...replaying.projectorReplay, by: replaying.id } : null,
+      projectorOverlay: hosts.find((host) => host.projectorOverlay !== null)?.projectorOverlay ?? null,
       projectorPanel: panel && { name: panel.name, data: panel.data },
     };
   }
@@ -254,10 +254,9 @@ export class TabPresenceTracker {
   setProjectorReplay(projectorReplay: ProjectorReplay | null): void {
     const { self, scheduler } = this.#context;
     if (projectorReplay === null && this.roster.get(self)?.projectorReplay === null) return;
-    this.own.write({
+    this.own.publish({
       projectorReplay: projectorReplay && { ...projectorReplay, serial: scheduler.dateMs() },
     });
-    this.own.publish();
   }
 
   /**
@@ -266,8 +265,7 @@ export class TabPresenceTracker {
    */
   setProjectorOverlay(projectorOverlay: ProjectorOverlay | null): void {
     if ((this.roster.get(this.#context.self)?.projectorOverlay ?? null) === projectorOverlay) return;
-    this.own.write({ projectorOverlay });
-    this.own.publish();
+    this.own.publish({ projectorOverlay });
   }
 
   /** Makes the classroom's projector screens show a panel beside the cluster. Null selects the default. */
@@ -281,19 +279,12 @@ export class TabPresenceTracker {
     if (before?.name === panel?.name && before?.data === panel?.data) return;
     const isSameSelection = before && before.name === panel?.name;
     const serial = isSameSelection ? before.serial : nextCounterValue(this.#latestPanel()?.serial ?? 0);
-    this.own.write({ projectorPanel: panel && { ...panel, serial } });
-    this.own.publish();
+    this.own.publish({ projectorPanel: panel && { ...panel, serial } });
   }
 
-  #latestPanel(): TabRecord['projectorPanel'] {
-    const panels = this.#hosts().flatMap(({ projectorPanel }) => projectorPanel ?? []);
+  #latestPanel(hosts = this.#hosts()): TabRecord['projectorPanel'] {
+    const panels = hosts.flatMap(({ projectorPanel }) => projectorPanel ?? []);
     return panels.sort((a, b) => b.serial - a.serial)[0] ?? null;
-  }
-
-  /** Returns the replay that the host or a co-host has requested for the projector screens, if any. */
-  #projectorReplay(): RoomInfo['projectorReplay'] {
-    const by = this.#hosts().find(({ projectorReplay }) => projectorReplay !== null);
-    return by?.projectorReplay ? { ...by.projectorReplay, by: by.id } : null;
   }
 
   /** Returns the records of the host and co-hosts, except those whose updates do not reach this tab. */

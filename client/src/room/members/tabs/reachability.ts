@@ -52,7 +52,7 @@ export class Reachability {
    */
   #joinOrder: readonly NodeId[] = [];
   /** The tabs that the server currently lists. Empty while there is no connection to it. */
-  #members: readonly Member[] = [];
+  members: readonly Member[] = [];
   /** The records that tabs had when their links fell silent. */
   readonly #silentRecords = new WeakSet<TabRecord>();
   /** The tabs whose latest link ended because their page closed, each with the `page` of its record at that time. */
@@ -71,28 +71,24 @@ export class Reachability {
     // A tab that joins again has been reopened, even if it falls asleep before this tab links to it.
     for (const { nodeId } of members) if (!this.#joinOrder.includes(nodeId)) this.#closed.delete(nodeId);
     this.#joinOrder = members.map((member) => member.nodeId);
-    this.#members = members;
+    this.members = members;
   }
 
   /** Discards the server's member list after the connection to it is lost. */
   serverLost(): void {
-    this.#members = [];
+    this.members = [];
   }
 
   /** True if the server lists a student whose record has not arrived yet. */
   get isAnyoneArriving(): boolean {
     const { roster } = this.#context;
-    return this.#members.some(
+    return this.members.some(
       ({ nodeId, watch }) => !watch && this.#isTracked(nodeId) && roster.get(nodeId) === undefined,
     );
   }
 
-  get members(): readonly Member[] {
-    return this.#members;
-  }
-
   get hasMemberList(): boolean {
-    return this.#members.length > 0;
+    return this.members.length > 0;
   }
 
   /**
@@ -114,7 +110,7 @@ export class Reachability {
   /** Recomputes which tabs are present. `RoomLinks.update` calls it. */
   update(): void {
     this.reachable = this.#reachableFrom(this.peers);
-    const known = [...this.peers, ...this.#members.map(({ nodeId }) => nodeId)];
+    const known = [...this.peers, ...this.members.map(({ nodeId }) => nodeId)];
     this.present = this.#reachableFrom(known, !this.#trustsMemberList());
   }
 
@@ -151,17 +147,18 @@ export class Reachability {
    * report.
    */
   isConfirmed(node: NodeId): boolean {
-    return (
-      node === this.#context.self ||
-      this.peers.has(node) ||
-      this.#members.some(({ nodeId }) => nodeId === node)
-    );
+    return node === this.#context.self || this.peers.has(node) || this.isListed(node);
+  }
+
+  /** Returns whether the signaling server lists a tab. */
+  isListed(node: NodeId): boolean {
+    return this.members.some(({ nodeId }) => nodeId === node);
   }
 
   /** Returns whether only a silent link keeps a tab present. Its page has closed without a goodbye. */
   isLingering(node: NodeId): boolean {
-    const isListed = !this.hasMemberList || this.#members.some(({ nodeId }) => nodeId === node);
-    return !isListed && this.#context.mesh.links().get(node)?.state === 'silent';
+    const isUnlisted = this.hasMemberList && !this.isListed(node);
+    return isUnlisted && this.#context.mesh.links().get(node)?.state === 'silent';
   }
 
   /**
@@ -171,7 +168,7 @@ export class Reachability {
   get unreachable(): readonly string[] {
     const { self, mesh } = this.#context;
     const links = mesh.links();
-    return this.#members
+    return this.members
       .filter(({ nodeId }) => nodeId !== self && this.isInScope(nodeId) && !this.reachable.has(nodeId))
       .filter(({ nodeId }) => unreachableProblems.has(links.get(nodeId)?.problem ?? null))
       .map(({ name }) => name);
@@ -286,7 +283,7 @@ export class Reachability {
   #trustsMemberList(): boolean {
     // Most of a group may close at once, and a locked phone still reports its links to them.
     if (this.#context.document.group !== null) return this.hasMemberList;
-    const listed = this.#members.filter(
+    const listed = this.members.filter(
       ({ nodeId }) => nodeId !== this.#context.self && this.#isTracked(nodeId),
     );
     const linked = [...this.peers].filter((peer) => this.isInScope(peer));

@@ -7,6 +7,7 @@ import {
   outcomeOf,
   signChange,
 } from '../../../../testing/room/fixtures.js';
+import { stub } from '../../../../testing/room/stub.js';
 import { QuorateError } from '../../../api/error.js';
 import { Listeners } from '../../../net/index.js';
 import { checkByzantinePermission } from '../../state/changes/permissions.js';
@@ -14,7 +15,7 @@ import { findActiveRun, type RunEntry } from '../../state/document/document.js';
 import type { RoomDocumentVersion, Signer } from '../../state/document/signed.js';
 import { isByzantineCommand } from '../../transport/control-plane/remote-command.js';
 import { ByzantineController } from './byzantine-controller.js';
-import { type ByzantineRecords, emptyByzantineRecords } from './byzantine-records.js';
+import type { ByzantineRecords } from './byzantine-records.js';
 
 const [host, ada, eve, mia] = [createSigner(), createSigner(), createSigner(), createSigner()];
 const names = new Map(
@@ -56,51 +57,53 @@ function openTab({ node: self }: Signer): void {
   const away = new QuorateError('unreachable', 'closed');
   tabs.set(
     self,
-    new ByzantineController({
-      self,
-      saver: {
-        stored: { byzantine: stored.get(self) ?? emptyByzantineRecords },
-        save: ({ byzantine = emptyByzantineRecords } = {}, done) => {
-          writes.push(nameOf(self));
-          stored.set(self, structuredClone(byzantine));
-          done?.(null);
+    new ByzantineController(
+      stub({
+        self,
+        saver: {
+          stored: { byzantine: stored.get(self) ?? [] },
+          save: ({ byzantine = [] } = {}, done) => {
+            writes.push(nameOf(self));
+            stored.set(self, structuredClone(byzantine));
+            done?.(null);
+          },
         },
-      },
-      document: {
-        get version() {
-          return version;
+        document: {
+          get version() {
+            return version;
+          },
         },
-      },
-      settings: {
-        setByzantine: (run, spec) => {
-          const how =
-            spec === null ? 'correct' : `${spec.strategies.join(' ')} ${spec.colluders.map(nameOf)}`;
-          applied.push(`${nameOf(self)} ${run} ${how}`);
+        settings: {
+          setByzantine: (run, spec) => {
+            const how =
+              spec === null ? 'correct' : `${spec.strategies.join(' ')} ${spec.colluders.map(nameOf)}`;
+            applied.push(`${nameOf(self)} ${run} ${how}`);
+          },
         },
-      },
-      reachability: {
-        isPresent: (node) => tabs.has(node),
-        findActingTab: (nodes) => nodes.find((node) => tabs.has(node)),
-      },
-      commands: {
-        change: (change, done) => {
-          if (!isSignerPresent) return done(away);
-          version = signChange(version, host, change);
-          done(null);
+        reachability: {
+          isPresent: (node) => tabs.has(node),
+          findActingTab: (nodes) => nodes.find((node) => tabs.has(node)),
         },
-        sendToNode: (node, command, done) => {
-          if (!isByzantineCommand(command))
-            return expect.fail('the command is not about Byzantine behaviour');
-          const code = command.kind === 'collude' ? null : checkByzantinePermission(version, self, node);
-          if (code !== null) return done(new QuorateError(code, 'no'));
-          const other = tabs.get(node);
-          if (other === undefined || lost.has(node)) return done(away);
-          recipients.push(nameOf(node));
-          other.execute(self, command, done);
+        commands: {
+          change: (change, done) => {
+            if (!isSignerPresent) return done(away);
+            version = signChange(version, host, change);
+            done(null);
+          },
+          sendToNode: (node, command, done) => {
+            if (!isByzantineCommand(command))
+              return expect.fail('the command is not about Byzantine behaviour');
+            const code = command.kind === 'collude' ? null : checkByzantinePermission(version, self, node);
+            if (code !== null) return done(new QuorateError(code, 'no'));
+            const other = tabs.get(node);
+            if (other === undefined || lost.has(node)) return done(away);
+            recipients.push(nameOf(node));
+            other.execute(self, command, done);
+          },
         },
-      },
-      changed: new Listeners(),
-    }),
+        changed: new Listeners(),
+      }),
+    ),
   );
 }
 
@@ -455,7 +458,7 @@ describe('conflicting commands from two tabs', () => {
     makeByzantine(ada, eve, 'silent');
     controllerOf(host).linkUp(eve.node);
     expect([seenBy(eve), seenBy(host)]).toEqual([['eve silent'], []]);
-    expect(stored.get(host.node)).toEqual(emptyByzantineRecords);
+    expect(stored.get(host.node)).toEqual([]);
   });
 
   test('adding a strategy from an out-of-date tab does not restore one that another tab has ended', () => {
@@ -532,7 +535,7 @@ describe('persistence of Byzantine behaviour', () => {
     expect(seenBy(eve)).toEqual(['eve colluding']);
     controllerOf(host).linkUp(eve.node);
     expect(seenBy(eve)).toEqual([]);
-    expect(stored.get(host.node)).toEqual(emptyByzantineRecords);
+    expect(stored.get(host.node)).toEqual([]);
   });
 
   test('deletes the behaviour when its run ends', () => {
@@ -541,10 +544,7 @@ describe('persistence of Byzantine behaviour', () => {
     version = signChange(version, host, { kind: 'stop', run: 'pbft' });
     for (const who of [host, eve]) controllerOf(who).follow(version.document);
     expect(findActiveRun(version.document, 'pbft')).toBeNull();
-    expect([stored.get(host.node), stored.get(eve.node)]).toEqual([
-      emptyByzantineRecords,
-      emptyByzantineRecords,
-    ]);
+    expect([stored.get(host.node), stored.get(eve.node)]).toEqual([[], []]);
     version = signChange(version, host, { kind: 'start', run: entry('raft') });
     expect([host, eve].map(seenBy)).toEqual([[], []]);
   });

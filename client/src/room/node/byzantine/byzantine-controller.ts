@@ -12,7 +12,7 @@ import type { ByzantineSpec, ByzantineStrategy } from '@quorate/runtime/faults';
 import { QuorateError } from '../../../api/error.js';
 import type { StudentTask } from '../../../api/lessons.js';
 import type { ByzantineNodeInfo } from '../../../api/types.js';
-import { FairTaskQueue, type Listeners } from '../../../net/index.js';
+import { FairTaskQueue } from '../../../net/index.js';
 import {
   checkByzantinePermission,
   checkLessonRules,
@@ -27,7 +27,7 @@ import {
 } from '../../state/index.js';
 import type { ByzantineCommand } from '../../transport/index.js';
 import { createAbsentError } from '../remote-commands/remote-commands.js';
-import { type ByzantineRecord, ByzantineRecordStore, type ByzantineSaver } from './byzantine-records.js';
+import { type ByzantineRecord, ByzantineRecordStore } from './byzantine-records.js';
 import {
   addByzantineStrategy,
   checkByzantineStrategy,
@@ -35,20 +35,15 @@ import {
   removeByzantineStrategy,
 } from './byzantine-specs.js';
 import { CollusionRegistry, type SendByzantineCommand } from './collusion.js';
-import { OwnBehaviour, type OwnBehaviourDependencies } from './own-behaviour.js';
+import { type ByzantineDependencies, OwnBehaviour } from './own-behaviour.js';
 
 /** Maximum number of queued changes to Byzantine behaviour. */
 const maxQueuedChanges = 64;
 
-type Dependencies = OwnBehaviourDependencies & {
-  readonly changed: Listeners<[]>;
-  readonly saver: ByzantineSaver;
-};
-
 /** Makes nodes Byzantine, and tracks the Byzantine behaviour that this tab may know about. */
 export class ByzantineController {
   readonly own: OwnBehaviour;
-  readonly #context: Dependencies;
+  readonly #context: ByzantineDependencies;
   readonly #records: ByzantineRecordStore;
   /** This tab's changes run one at a time, because each builds on the record that the previous one has left. */
   readonly #changes = new FairTaskQueue(maxQueuedChanges);
@@ -58,7 +53,7 @@ export class ByzantineController {
   /** The active run in the previous version of the document. */
   #followedRun: RunEntry | null = null;
 
-  constructor(context: Dependencies) {
+  constructor(context: ByzantineDependencies) {
     const { self, saver, changed } = context;
     this.#context = context;
     this.#records = new ByzantineRecordStore(saver, changed);

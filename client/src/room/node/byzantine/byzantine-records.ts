@@ -29,8 +29,6 @@ export const ByzantineRecordsSchema = v.pipe(
 );
 export type ByzantineRecords = readonly ByzantineRecord[];
 
-export const emptyByzantineRecords: ByzantineRecords = [];
-
 export type ByzantineSaver = Saver<{ readonly byzantine: ByzantineRecords }>;
 
 /** Holds the Byzantine behaviour that this tab knows about, with one record for each node and run. */

@@ -84,13 +84,3 @@ export function getEffectiveByzantineSpec(
   const tolerated = manifest?.faultModel.maxByzantineNodes?.(run.voters.length) ?? 0;
   return spec.colluders.length > tolerated ? spec : removeByzantineStrategy(spec, 'colluding');
 }
-
-export function isSameByzantineSpec(a: ByzantineSpec | null, b: ByzantineSpec | null): boolean {
-  if (a === null || b === null) return a === b;
-  return (
-    a.strategies.join() === b.strategies.join() &&
-    a.plan === b.plan &&
-    a.play === b.play &&
-    a.colluders.join() === b.colluders.join()
-  );
-}

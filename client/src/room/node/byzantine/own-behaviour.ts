@@ -2,7 +2,7 @@ import type { NodeId, RunId } from '@quorate/protocols/core';
 import { addManualChoice, type ByzantineSpec, type ManualChoice } from '@quorate/runtime/faults';
 import { createNotPlayerError, QuorateError } from '../../../api/error.js';
 import type { NodeSettings } from '../../../node/index.js';
-import type { Reachability } from '../../members/index.js';
+import type { TabServices } from '../../members/index.js';
 import {
   type DoneCallback,
   findActiveRun,
@@ -10,29 +10,25 @@ import {
   isController,
   isRunSecret,
   listControllers,
-  type RoomDocuments,
   type RunEntry,
 } from '../../state/index.js';
 import type { ByzantineCommand } from '../../transport/index.js';
 import type { RemoteCommands } from '../remote-commands/remote-commands.js';
-import type { ByzantineRecordStore } from './byzantine-records.js';
+import type { ByzantineRecordStore, ByzantineSaver } from './byzantine-records.js';
 import {
   checkByzantineStrategy,
   findEndAnnouncement,
   getCollusionPlanNumber,
   getEffectiveByzantineSpec,
-  isSameByzantineSpec,
   listPublicColluders,
 } from './byzantine-specs.js';
 import type { SendByzantineCommand } from './collusion.js';
 
-export type OwnBehaviourDependencies = {
-  readonly self: NodeId;
+export type ByzantineDependencies = TabServices & {
   /** The settings of this tab's node, or null if the page only observes. */
-  readonly settings: Pick<NodeSettings, 'setByzantine'> | null;
-  readonly document: Pick<RoomDocuments, 'version'>;
-  readonly reachability: Pick<Reachability, 'isPresent' | 'findActingTab'>;
-  readonly commands: Pick<RemoteCommands, 'change' | 'sendToNode'>;
+  readonly settings: NodeSettings | null;
+  readonly commands: RemoteCommands;
+  readonly saver: ByzantineSaver;
 };
 
 type Command<Kind> = Extract<ByzantineCommand, { readonly kind: Kind }>;
@@ -42,14 +38,14 @@ type Command<Kind> = Extract<ByzantineCommand, { readonly kind: Kind }>;
  * with it: the worker's settings, the revealed strategies in the document, and the entry in the collusion registry.
  */
 export class OwnBehaviour {
-  readonly #context: OwnBehaviourDependencies;
+  readonly #context: ByzantineDependencies;
   readonly #records: ByzantineRecordStore;
   readonly #send: SendByzantineCommand;
   #isPublishing = false;
   /** The latest end of this node's collusion, until the host has acknowledged it. */
   #withdrawal: { readonly run: RunId } | null = null;
 
-  constructor(context: OwnBehaviourDependencies, records: ByzantineRecordStore, send: SendByzantineCommand) {
+  constructor(context: ByzantineDependencies, records: ByzantineRecordStore, send: SendByzantineCommand) {
     this.#context = context;
     this.#records = records;
     this.#send = send;
@@ -74,8 +70,8 @@ export class OwnBehaviour {
   apply(run: RunEntry, by: NodeId, spec: ByzantineSpec | null): void {
     const { self, settings } = this.#context;
     const effective = getEffectiveByzantineSpec(run, spec);
-    if (!isSameByzantineSpec(getEffectiveByzantineSpec(run, this.getSpec(run.id)), effective))
-      settings?.setByzantine(run.id, effective);
+    const before = getEffectiveByzantineSpec(run, this.getSpec(run.id));
+    if (JSON.stringify(before) !== JSON.stringify(effective)) settings?.setByzantine(run.id, effective);
     if (spec === null) this.#records.delete(run.id, self);
     else this.#records.put({ run: run.id, node: self, by, spec });
   }

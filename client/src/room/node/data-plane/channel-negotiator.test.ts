@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { stub } from '../../../../testing/room/stub.js';
+import type { NodeHandle } from '../../../node/index.js';
 import { DataChannelNegotiator } from './channel-negotiator.js';
 
 /** Creates two linked pages. `ends` lists the channel ids that each page has opened or tried to open. */
@@ -10,24 +12,32 @@ function pages() {
   const up = { a: false, b: false };
   let canHandOver = true;
   const page = (self: 'a' | 'b'): DataChannelNegotiator =>
-    new DataChannelNegotiator({
-      self,
-      mesh: {
-        openChannel: (_, id) => {
-          ends[self].push(id);
-          return {} as RTCDataChannel;
+    new DataChannelNegotiator(
+      stub({
+        self,
+        mesh: {
+          openChannel: (_, id) => {
+            ends[self].push(id);
+            return {} as RTCDataChannel;
+          },
         },
-      },
-      scheduler: {
-        after: (_, run) => {
-          timers.push(run);
-          return () => undefined;
+        scheduler: {
+          after: (_, run) => {
+            timers.push(run);
+            return () => undefined;
+          },
         },
-      },
-      nodeHandle: () => ({ attachChannel: () => canHandOver, dropChannel: () => dropped.push(self) }),
-      isUp: () => up[self],
-      sendChannelId: (_, id) => sentIds.push(id),
-    });
+        nodeHandle: () =>
+          stub<NodeHandle>({ attachChannel: () => canHandOver, dropChannel: () => dropped.push(self) }),
+        isUp: () => up[self],
+        controlPlane: {
+          send: (_, message) => {
+            if (message.type === 'nodeChannel') sentIds.push(message.id);
+            return 'sent';
+          },
+        },
+      }),
+    );
   const made = { a: page('a'), b: page('b') };
   const setPeerUp = (self: 'a' | 'b', isUp: boolean): void => {
     up[self] = isUp;

@@ -1,6 +1,7 @@
 import { compareIds, type NodeId } from '@quorate/protocols/core';
-import { BACKUP_CHANNEL_OFFSET, type Mesh, type Scheduler } from '../../../net/index.js';
+import { BACKUP_CHANNEL_OFFSET } from '../../../net/index.js';
 import type { NodeHandle } from '../../../node/index.js';
+import type { RoomServices } from '../../transport/index.js';
 
 /**
  * The lowest WebRTC data channel id used for channels between node workers. Lower ids are reserved for
@@ -13,16 +14,14 @@ const setupMs = 3_000;
 /** Maximum number of replacements per link. The peer's browser may be unable to transfer a channel. */
 const maxReplacements = 3;
 
-export type ChannelNegotiatorDependencies = {
-  readonly self: NodeId;
-  readonly mesh: Pick<Mesh, 'openChannel'>;
-  readonly scheduler: Pick<Scheduler, 'after'>;
-  /** Returns this tab's node, or null if the page only observes. */
-  readonly nodeHandle: () => Pick<NodeHandle, 'attachChannel' | 'dropChannel'> | null;
+export type NodeServices = RoomServices & {
+  /** Returns this tab's node. Null if the page only observes or the room is still being set up. */
+  readonly nodeHandle: () => NodeHandle | null;
+};
+
+type Dependencies = NodeServices & {
   /** Returns whether this tab's node may exchange messages with the peer's node. */
   readonly isUp: (peer: NodeId) => boolean;
-  /** Asks the peer's page to open its end of the channel with this id. */
-  readonly sendChannelId: (peer: NodeId, id: number) => void;
 };
 
 /**
@@ -31,7 +30,7 @@ export type ChannelNegotiatorDependencies = {
  * to its worker, so that rendering cannot delay the frames. Until then, frames go through the pages.
  */
 export class DataChannelNegotiator {
-  readonly #context: ChannelNegotiatorDependencies;
+  readonly #context: Dependencies;
   readonly #channelIds = new Map<NodeId, number>();
   /**
    * The id of the data channel that this tab closed when its link to a peer fell back to the server relay, by
@@ -44,13 +43,12 @@ export class DataChannelNegotiator {
   readonly #settledIds = new Map<NodeId, number>();
   readonly #replacements = new Map<NodeId, number>();
 
-  constructor(context: ChannelNegotiatorDependencies) {
+  constructor(context: Dependencies) {
     this.#context = context;
   }
 
   /** Opens a channel now that the two nodes may exchange messages. */
   peerUp(peer: NodeId): void {
-    const { sendChannelId } = this.#context;
     const currentId = this.#channelIds.get(peer);
     if (!this.#isInitiator(peer)) {
       if (currentId !== undefined) this.#open(peer, currentId);
@@ -62,7 +60,7 @@ export class DataChannelNegotiator {
         : firstChannelId + ((currentId + 1 - firstChannelId) % channelIdCount);
     if (!this.#open(peer, id)) return;
     this.#channelIds.set(peer, id);
-    sendChannelId(peer, id);
+    this.#sendId(peer, id);
     this.#context.scheduler.after(setupMs, () => this.#settledIds.set(peer, id));
   }
 
@@ -86,16 +84,15 @@ export class DataChannelNegotiator {
   restarted(peer: NodeId): void {
     const id = this.#channelIds.get(peer);
     if (this.#isInitiator(peer)) this.peerUp(peer);
-    else if (id !== undefined) this.#context.sendChannelId(peer, id);
+    else if (id !== undefined) this.#sendId(peer, id);
   }
 
   /** Opens a backup of the current channel on a second connection, and asks the peer to open its end. */
   openBackup(peer: NodeId): void {
-    const { isUp, sendChannelId } = this.#context;
     const id = this.#channelIds.get(peer);
-    if (id === undefined || !isUp(peer) || this.#backedUp.has(peer)) return;
+    if (id === undefined || !this.#context.isUp(peer) || this.#backedUp.has(peer)) return;
     this.#backedUp.add(peer);
-    if (this.#open(peer, id + BACKUP_CHANNEL_OFFSET)) sendChannelId(peer, id + BACKUP_CHANNEL_OFFSET);
+    if (this.#open(peer, id + BACKUP_CHANNEL_OFFSET)) this.#sendId(peer, id + BACKUP_CHANNEL_OFFSET);
   }
 
   peerDown(peer: NodeId): void {
@@ -111,7 +108,7 @@ export class DataChannelNegotiator {
    * is relayed, the workers' frames go through their pages instead.
    */
   onPathChanged(peer: NodeId, isRelayed: boolean): void {
-    const { nodeHandle, isUp, sendChannelId } = this.#context;
+    const { nodeHandle, isUp } = this.#context;
     const [currentId, abandonedId] = [this.#channelIds.get(peer), this.#abandonedIds.get(peer)];
     if (isRelayed) nodeHandle()?.dropChannel(peer);
     if (this.#isInitiator(peer)) {
@@ -120,7 +117,7 @@ export class DataChannelNegotiator {
       this.#channelIds.delete(peer);
       this.#abandonedIds.set(peer, currentId);
     } else if (!isRelayed && abandonedId !== undefined) {
-      sendChannelId(peer, abandonedId);
+      this.#sendId(peer, abandonedId);
     }
   }
 
@@ -139,6 +136,10 @@ export class DataChannelNegotiator {
       this.#abandonedIds.delete(from);
       if (isUp) this.#open(from, id);
     }
+  }
+
+  #sendId(peer: NodeId, id: number): void {
+    this.#context.controlPlane.send(peer, { type: 'nodeChannel', id });
   }
 
   #isInitiator(peer: NodeId): boolean {

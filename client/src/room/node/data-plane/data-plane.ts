@@ -34,19 +34,13 @@ import {
   type Saver,
   upsertRun,
 } from '../../state/index.js';
-import type { RoomLinks, RoomServices, Tunnels } from '../../transport/index.js';
+import type { RoomServices, Tunnels } from '../../transport/index.js';
 import { NodePeerTracker } from './node-peers.js';
 import { selectRunsToEnd } from './run-disks.js';
 
 /** The reason recorded when a user crashes a node deliberately. Such a crash is not logged as a failure. */
 export const manualCrashReason = 'crashed by button';
 const breakpointCrashReason = 'crashed at a breakpoint';
-/**
- * Maximum room size at which a protocol gets a direct link to every peer that it requests. Larger rooms
- * forward some traffic through other tabs, which makes heartbeats and retransmissions several times as
- * costly.
- */
-const maxTabsWithRequestedLinks = 32;
 
 export type DataPlaneDependencies = RoomServices & {
   /** Starts this tab's node worker. Null if the page only observes. */
@@ -55,7 +49,6 @@ export type DataPlaneDependencies = RoomServices & {
   readonly saver: Saver<{ readonly keptRuns: readonly string[] }>;
   readonly trace: TraceExchange;
   readonly tunnels: Tunnels;
-  readonly links: RoomLinks;
   readonly groupSync: { readonly mayBeOutdated: boolean };
 };
 
@@ -80,26 +73,9 @@ export class DataPlane {
   #mayBeOutdated = false;
 
   constructor(context: DataPlaneDependencies) {
-    const { mesh, controlPlane, tunnels, reachability, trace, document, self, createNode } = context;
+    const { mesh, trace, createNode } = context;
     this.#context = context;
-    this.peers = new NodePeerTracker({
-      self,
-      mesh,
-      tunnels,
-      scheduler: context.scheduler,
-      allowsTunnel: (peer) => this.#allowsTunnel(peer),
-      sendChannelId: (peer, id) => controlPlane.send(peer, { type: 'nodeChannel', id }),
-      nodeHandle: () => this.nodeHandle ?? null,
-      linked: reachability.peers,
-      hasNoRunningNode: (peer) => {
-        const tab = context.presence.roster.get(peer);
-        return tab?.ticket.watch === true || tab?.nodeState === 'crashed';
-      },
-      isRemoved: (peer) => document.isRemoved(peer),
-      isInSameRun: (peer) =>
-        reachability.isInScope(peer) &&
-        !isUnusedSpare(document.version?.document ?? null, document.ownRun, peer),
-    });
+    this.peers = new NodePeerTracker({ ...context, nodeHandle: () => this.nodeHandle ?? null });
     this.nodeHandle = createNode?.(this.#listener()) ?? null;
     trace.nodeHandle = this.nodeHandle;
     context.changed.add(() => {
@@ -115,21 +91,11 @@ export class DataPlane {
     return this.#context.document.version?.document ?? null;
   }
 
-  #allowsTunnel(peer: NodeId): boolean {
-    const { self, document, reachability } = this.#context;
-    const run = document.ownRun;
-    if (run === null || reachability.tabCount <= maxTabsWithRequestedLinks) return false;
-    return !run.servers.includes(self) || !run.servers.includes(peer);
-  }
-
   /** Applies a new version of the room document. */
   applyVersion(version: RoomDocumentVersion): void {
     const { document } = version;
-    const { self, links, presence } = this.#context;
+    const { self, presence } = this.#context;
     const run = findActiveRunForNode(document, self);
-    // A pause must reach the servers at once, and gossip takes seconds to bypass a tab that has closed or is asleep.
-    const isSigner = listControllers(version).includes(self);
-    links.setRunServers(run?.servers ?? [], run !== null && (isSigner || nodeRunsServer(run, self)));
     // Update peers first, so that a new run does not start by contacting members of another group.
     this.peers.updateAll();
     if (this.nodeHandle === null) return;
@@ -174,9 +140,8 @@ export class DataPlane {
     this.peers.restarted();
     for (const [peer, { roundTripMs }] of this.#context.mesh.links())
       if (roundTripMs !== null) this.nodeHandle.reportRoundTrip(peer, roundTripMs);
-    presence.own.write({ nodeState: document.ownRun === null ? 'idle' : 'running' });
     // Broadcast now, or a run that starts next would show this node as crashed.
-    presence.own.publish();
+    presence.own.publish({ nodeState: document.ownRun === null ? 'idle' : 'running' });
   }
 
   receive(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean): void {
@@ -279,8 +244,7 @@ export class DataPlane {
       onCrash: (reason) => {
         if (![manualCrashReason, breakpointCrashReason, leftRoomCrashReason].includes(reason))
           console.error(`This tab's node has crashed: ${reason}`);
-        presence.own.write({ nodeState: 'crashed' });
-        presence.own.publish();
+        presence.own.publish({ nodeState: 'crashed' });
       },
       onQuotaExceeded: (overrun) => this.#context.quotas.exceeded.emit(overrun),
       onViolation: (from, code, message) => controlPlane.refuse(from, { plane: 'data', code, message }),

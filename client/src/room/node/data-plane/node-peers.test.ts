@@ -1,5 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { createTabRecord } from '../../../../testing/room/fixtures.js';
+import { stub } from '../../../../testing/room/stub.js';
 import type { LinkInfo, LinkState } from '../../../net/index.js';
+import type { NodeHandle } from '../../../node/index.js';
 import { NodePeerTracker } from './node-peers.js';
 
 /** Creates a node with two linked peers. `ours` lists the peers that are in its run. */
@@ -10,33 +13,35 @@ function make() {
   const owners = new Set<string>();
   const states = new Map<string, LinkState>();
   let ours = ['a', 'b'];
-  const peers = new NodePeerTracker({
-    self: 'self',
-    mesh: {
-      want: (peer, owner) => owners.add(`${owner} ${peer}`),
-      links: () => new Map([...states].map(([peer, state]) => [peer, { state } as LinkInfo])),
-      openChannel: () => null,
-    },
-    tunnels: {
-      want: () => undefined,
-      release: (peer, owner) => owners.delete(`${owner} ${peer}`),
-      peers: new Map(),
-      isOpening: () => false,
-    },
-    allowsTunnel: () => false,
-    scheduler: { after: () => () => undefined },
-    sendChannelId: () => undefined,
-    nodeHandle: () => ({
-      settings: { setPeerUp: (peer, up) => events.push(`${peer} ${up ? 'up' : 'down'}`) },
-      linkFailed: (peer) => events.push(`${peer} failed`),
-      dropChannel: () => undefined,
-      attachChannel: () => false,
+  const peers = new NodePeerTracker(
+    stub({
+      self: 'self',
+      mesh: {
+        want: (peer, owner) => owners.add(`${owner} ${peer}`),
+        links: () => new Map([...states].map(([peer, state]) => [peer, { state } as LinkInfo])),
+        openChannel: () => null,
+      },
+      tunnels: {
+        want: () => undefined,
+        release: (peer, owner) => owners.delete(`${owner} ${peer}`),
+        peers: new Map(),
+        isOpening: () => false,
+      },
+      scheduler: { after: () => () => undefined },
+      nodeHandle: () =>
+        stub<NodeHandle>({
+          settings: { setPeerUp: (peer, up) => events.push(`${peer} ${up ? 'up' : 'down'}`) },
+          linkFailed: (peer) => events.push(`${peer} failed`),
+          dropChannel: () => undefined,
+          attachChannel: () => false,
+        }),
+      reachability: { peers: linked, tabCount: 3, isInScope: (peer) => ours.includes(peer) },
+      roster: {
+        get: (peer) => createTabRecord(peer, { nodeState: crashed.has(peer) ? 'crashed' : 'running' }),
+      },
+      document: { version: null, ownRun: null, isRemoved: () => false },
     }),
-    linked,
-    hasNoRunningNode: (peer) => crashed.has(peer),
-    isRemoved: () => false,
-    isInSameRun: (peer) => ours.includes(peer),
-  });
+  );
   const takeEvents = (): string[] => events.splice(0);
   const group = (...members: string[]): void => {
     ours = members;

@@ -1,33 +1,16 @@
 import type { NodeId } from '@quorate/protocols/core';
-import type { Mesh } from '../../../net/index.js';
-import type { NodeHandle, NodeSettings } from '../../../node/index.js';
+import { isUnusedSpare } from '../../state/index.js';
 import type { Tunnels } from '../../transport/index.js';
-import { type ChannelNegotiatorDependencies, DataChannelNegotiator } from './channel-negotiator.js';
+import { DataChannelNegotiator, type NodeServices } from './channel-negotiator.js';
 
-type ConnectedNode = Pick<NodeHandle, 'linkFailed' | 'attachChannel' | 'dropChannel'> & {
-  readonly settings: Pick<NodeSettings, 'setPeerUp'>;
-};
+/**
+ * Maximum room size at which a protocol gets a direct link to every peer that it requests. Larger rooms
+ * forward some traffic through other tabs, which makes heartbeats and retransmissions several times as
+ * costly.
+ */
+const maxTabsWithRequestedLinks = 32;
 
-export type NodePeersDependencies = Pick<
-  ChannelNegotiatorDependencies,
-  'self' | 'sendChannelId' | 'scheduler'
-> & {
-  readonly mesh: Pick<Mesh, 'want' | 'links' | 'openChannel'>;
-  readonly tunnels: Pick<Tunnels, 'want' | 'release' | 'peers' | 'isOpening'>;
-  /**
-   * Returns whether traffic to this peer may be forwarded through other tabs instead of over a direct link.
-   */
-  readonly allowsTunnel: (peer: NodeId) => boolean;
-  /** Returns this tab's node. Null if the page only observes or the room is still being set up. */
-  readonly nodeHandle: () => ConnectedNode | null;
-  /** The tabs to which this tab has an open link. */
-  readonly linked: ReadonlySet<NodeId>;
-  /** Returns whether a tab's node has crashed, or the tab only observes. */
-  readonly hasNoRunningNode: (peer: NodeId) => boolean;
-  readonly isRemoved: (peer: NodeId) => boolean;
-  /** Returns whether a tab can be in the same run as this one, which a member of another group cannot. */
-  readonly isInSameRun: (peer: NodeId) => boolean;
-};
+type Dependencies = NodeServices & { readonly tunnels: Tunnels };
 
 /**
  * Tracks which nodes this tab's node can reach, and the links that it requests. Even with an open link, a
@@ -36,39 +19,41 @@ export type NodePeersDependencies = Pick<
  */
 export class NodePeerTracker {
   readonly channels: DataChannelNegotiator;
-  readonly #context: NodePeersDependencies;
+  readonly #context: Dependencies;
   readonly #up = new Set<NodeId>();
   /** The peers that are reachable over a direct link, as opposed to only through other tabs. */
   readonly #upOnLink = new Set<NodeId>();
   /** Peers for which the node has requested a link and not yet received a result. */
   readonly #pendingLinks = new Set<NodeId>();
 
-  constructor(context: NodePeersDependencies) {
+  constructor(context: Dependencies) {
     this.#context = context;
     this.channels = new DataChannelNegotiator({ ...context, isUp: (peer) => this.#upOnLink.has(peer) });
   }
 
   /** Requests or releases a link to `peer` on behalf of `owner`, which names a run and protocol instance. */
   want(peer: NodeId, owner: string, wanted: boolean): void {
-    const { mesh, tunnels, allowsTunnel } = this.#context;
+    const { self, mesh, tunnels, document, reachability } = this.#context;
     const name = `node/${owner}`;
     if (!wanted) return tunnels.release(peer, name);
-    (allowsTunnel(peer) ? tunnels : mesh).want(peer, name);
+    const run = reachability.tabCount > maxTabsWithRequestedLinks ? document.ownRun : null;
+    const allowsTunnel = run !== null && !(run.servers.includes(self) && run.servers.includes(peer));
+    (allowsTunnel ? tunnels : mesh).want(peer, name);
     this.#pendingLinks.add(peer);
     this.checkLinkRequest(peer);
   }
 
   /** Re-evaluates whether a peer is reachable and notifies the node of any change. */
   updatePeer(peer: NodeId): void {
-    const { nodeHandle, linked, tunnels, hasNoRunningNode, isRemoved, isInSameRun } = this.#context;
-    const isConnected = linked.has(peer) || tunnels.peers.has(peer);
-    const isUp = isConnected && !hasNoRunningNode(peer) && !isRemoved(peer) && isInSameRun(peer);
+    const { nodeHandle, reachability, tunnels } = this.#context;
+    const isConnected = reachability.peers.has(peer) || tunnels.peers.has(peer);
+    const isUp = isConnected && !this.#hasNoRunningNode(peer) && this.#mayShareRun(peer);
     if (isUp !== this.#up.has(peer)) {
       if (isUp) this.#up.add(peer);
       else this.#up.delete(peer);
       nodeHandle()?.settings.setPeerUp(peer, isUp);
     }
-    const isUpOnLink = isUp && linked.has(peer);
+    const isUpOnLink = isUp && reachability.peers.has(peer);
     if (isUpOnLink && !this.#upOnLink.has(peer)) {
       this.#upOnLink.add(peer);
       this.channels.peerUp(peer);
@@ -91,8 +76,9 @@ export class NodePeerTracker {
 
   /** Re-evaluates all peers, for example after the membership of runs has changed. */
   updateAll(): void {
-    const { linked, tunnels } = this.#context;
-    for (const peer of new Set([...this.#up, ...linked, ...tunnels.peers.keys()])) this.updatePeer(peer);
+    const { reachability, tunnels } = this.#context;
+    for (const peer of new Set([...this.#up, ...reachability.peers, ...tunnels.peers.keys()]))
+      this.updatePeer(peer);
   }
 
   /**
@@ -115,6 +101,17 @@ export class NodePeerTracker {
     const state = this.#context.mesh.links().get(peer)?.state ?? 'closed';
     if (state === 'connecting' || this.#context.tunnels.isOpening(peer)) return false;
     // A crashed node is like a reachable machine on which nothing is listening.
-    return state === 'backoff' || state === 'closed' || this.#context.hasNoRunningNode(peer);
+    return state === 'backoff' || state === 'closed' || this.#hasNoRunningNode(peer);
+  }
+
+  #hasNoRunningNode(peer: NodeId): boolean {
+    const tab = this.#context.roster.get(peer);
+    return tab?.ticket.watch === true || tab?.nodeState === 'crashed';
+  }
+
+  #mayShareRun(peer: NodeId): boolean {
+    const { document, reachability } = this.#context;
+    if (document.isRemoved(peer) || !reachability.isInScope(peer)) return false;
+    return !isUnusedSpare(document.version?.document ?? null, document.ownRun, peer);
   }
 }

@@ -3,7 +3,12 @@ import { deflate, traceCompressionDictionary } from '@quorate/runtime/wire';
 import { describe, expect, test, vi } from 'vitest';
 import { createFakeIdentityProvider, createFakePublicKey } from '../../../../testing/net/virtual-identity.js';
 import { VirtualClock } from '../../../../testing/net/virtual-network.js';
-import { createGossipMessage, createTabRecord, signBroadcast } from '../../../../testing/room/fixtures.js';
+import {
+  createGossipMessage,
+  createProbe,
+  createTabRecord,
+  signBroadcast,
+} from '../../../../testing/room/fixtures.js';
 import { stub } from '../../../../testing/room/stub.js';
 import type { FrameLane, Mesh, MeshListener } from '../../../net/index.js';
 import { fromGossip } from '../../members/tabs/signed-broadcast.js';
@@ -162,9 +167,9 @@ test('rate-limits a neighbour that forwards too many broadcasts', async () => {
   expect(b.received).toHaveLength(2_000);
   expect(b.bad[0]).toMatchObject({ code: 'too-often' });
   b.clock.advance(10_000);
-  a.controlPlane.broadcast({ type: 'flash', node: own, serial: 9_999 });
+  a.controlPlane.broadcast(createProbe(9_999));
   for (const { lane, frame } of a.sent.splice(0)) b.receive(lane, frame);
-  expect(b.received.at(-1)).toMatchObject({ serial: 9_999 });
+  expect(b.received.at(-1)).toEqual(createProbe(9_999));
 });
 
 test('a tab rejects gossip messages that are malformed or unsolicited', () => {

@@ -117,7 +117,10 @@ export class ControlPlane {
 
   /** Refuses a control message because decoding or validating it failed with `error`. */
   refuseInvalid(from: NodeId, error: unknown): void {
-    this.refuse(from, refusalOf(error));
+    const message = error instanceof Error ? error.message : String(error);
+    const hasCode = error instanceof ControlMessageError || error instanceof WireError;
+    const code = hasCode ? error.code : error instanceof RangeError ? 'oversized' : 'malformed';
+    this.refuse(from, { plane: 'control', code, message });
   }
 
   #report(peer: NodeId, refusal: RejectionNotice): boolean {
@@ -175,11 +178,18 @@ export class ControlPlane {
     if (this.#context.document.isRemoved(peer)) return;
     const { quotas } = this.#context;
     if (!quotas.admitFrame(peer)) return this.refuse(peer, overQuota);
-    const read = readFrame(encoded);
-    quotas.chargeFrame(peer, encoded.length, 'message' in read ? read.message : null);
-    if ('error' in read) this.refuseInvalid(peer, read.error);
-    else if ('refusal' in read) this.#onRefusal(peer, read.refusal);
-    else this.#dispatch(peer, read.message);
+    let read: ControlMessage | RejectionNotice;
+    // Only decoding is guarded, so that a bug in a listener is not blamed on the sender.
+    try {
+      const value = decodeValue(encoded);
+      read = readRejectionNotice(value) ?? parseControlMessage(value);
+    } catch (error) {
+      quotas.chargeFrame(peer, encoded.length, null);
+      return this.refuseInvalid(peer, error);
+    }
+    quotas.chargeFrame(peer, encoded.length, 'type' in read ? read : null);
+    if ('type' in read) this.#dispatch(peer, read);
+    else this.#onRefusal(peer, read);
   }
 
   #dispatch(peer: NodeId, message: ControlMessage): void {
@@ -187,30 +197,4 @@ export class ControlPlane {
     else if (message.type !== 'overlay') this.messages.emit(peer, message);
     else if (this.overlay.peers.has(peer)) this.broadcaster.receive(peer, message.message);
   }
-}
-
-type ReadFrame =
-  | { readonly message: ControlMessage }
-  | { readonly refusal: RejectionNotice }
-  | { readonly error: unknown };
-
-/**
- * Decodes a frame and returns a decoding error instead of throwing it. Decoding is kept separate from
- * handling, so that a local bug is not blamed on the sender.
- */
-function readFrame(encoded: Uint8Array): ReadFrame {
-  try {
-    const value = decodeValue(encoded);
-    const refusal = readRejectionNotice(value);
-    return refusal === null ? { message: parseControlMessage(value) } : { refusal };
-  } catch (error) {
-    return { error };
-  }
-}
-
-function refusalOf(error: unknown): RejectionNotice {
-  const message = error instanceof Error ? error.message : String(error);
-  if (error instanceof ControlMessageError || error instanceof WireError)
-    return { plane: 'control', code: error.code, message };
-  return { plane: 'control', code: error instanceof RangeError ? 'oversized' : 'malformed', message };
 }

@@ -1,6 +1,7 @@
 import { encodeValue } from '@quorate/protocols/encoding';
 import { deflate, traceCompressionDictionary } from '@quorate/runtime/wire';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { createProbe, readProbe } from '../../../../testing/room/fixtures.js';
 import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
 import { changeRoomDocument } from '../../api/async-commands.js';
 import type { DocumentChange } from '../../state/changes/changes.js';
@@ -70,12 +71,11 @@ test('a request that would make the room document invalid does not block later c
 
 test('broadcasts are rate-limited by their size after decompression', async () => {
   const { sim, host, eve } = await startRoom();
-  const serials: number[] = [];
-  host.room.onFlash((_node, serial) => serials.push(serial));
-  const flash = { type: 'flash', node: eve.id, serial: 1, padding: new Uint8Array(1_000_000) };
-  const payload = deflate(encodeValue([controlPlaneVersion, flash]), traceCompressionDictionary);
+  const { calls } = vi.spyOn(host.room.trace, 'receiveSummary').mock;
+  const padded = { ...createProbe(1), padding: new Uint8Array(1_000_000) };
+  const payload = deflate(encodeValue([controlPlaneVersion, padded]), traceCompressionDictionary);
   for (let i = 0; i < 20; i++)
     eve.mesh.send(host.id, 'control', encodeControlMessage({ type: 'broadcast', payload }));
   sim.advance(500);
-  expect(serials).toHaveLength(8);
+  expect(calls.flatMap(([, summary]) => readProbe(summary))).toHaveLength(8);
 });

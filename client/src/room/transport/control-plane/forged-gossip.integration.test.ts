@@ -1,5 +1,6 @@
 import { deflate, traceCompressionDictionary } from '@quorate/runtime/wire';
 import { afterEach, expect, test, vi } from 'vitest';
+import { createProbe, readProbe } from '../../../../testing/room/fixtures.js';
 import { getLatestMessageCounts } from '../../../../testing/room/message-counts.js';
 import { ForgingRelay, imitateRecord } from '../../../../testing/simulated-room/forging-relay.js';
 import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
@@ -12,6 +13,12 @@ afterEach(() => vi.restoreAllMocks());
 const seenBy = ({ quorate }: VirtualTab, { id }: VirtualTab) =>
   quorate.room().tabs.find((tab) => tab.id === id);
 
+/** Returns a function that lists the probes that a tab's current page has received since this call. */
+function recordProbes({ room }: VirtualTab): () => number[] {
+  const { calls } = vi.spyOn(room.trace, 'receiveSummary').mock;
+  return () => calls.flatMap(([, summary]) => readProbe(summary));
+}
+
 /** Opens a room that is not a full mesh. `ada` has no link to the host, and `eve` has a link to both. */
 function openLargeRoom() {
   const sim = createSimulatedRoom(10, 1, { maxFullMeshTabs: 3, isFast: true });
@@ -22,9 +29,7 @@ function openLargeRoom() {
     sim.tabs.find(({ mesh }) => mesh.links().has(host.id) && mesh.links().has(ada.id)) ?? expect.fail();
   const refusals = vi.spyOn(ControlPlane.prototype, 'refuse').mock.calls;
   const listBlamed = () => [...new Set(refusals.map(([to]) => to))];
-  const flashes: number[] = [];
-  ada.room.onFlash((_node, serial) => flashes.push(serial));
-  return { sim, host, ada, eve, relay: new ForgingRelay(eve), listBlamed, flashes };
+  return { sim, host, ada, eve, relay: new ForgingRelay(eve), listBlamed, listProbes: recordProbes(ada) };
 }
 
 test('a relay cannot forge a voter’s tally or a document in another tab’s name, and is blamed for trying', async () => {
@@ -61,21 +66,21 @@ test('a tab without a link to the host receives its real projector settings and 
 });
 
 test('a relay cannot suppress a broadcast by using its id first', () => {
-  const { sim, host, relay, flashes } = openLargeRoom();
-  host.room.flash(1);
+  const { sim, host, relay, listProbes } = openLargeRoom();
+  host.room.controlPlane.broadcast(createProbe(1));
   sim.advance(3_000);
   const real = relay.gossiped.findLast(({ origin }) => origin === host.id) ?? expect.fail();
   for (const ahead of [1, 2, 3]) relay.gossip({ ...real, sequence: real.sequence + ahead });
   sim.advance(100);
-  host.room.flash(2);
+  host.room.controlPlane.broadcast(createProbe(2));
   sim.advance(3_000);
-  expect(flashes).toEqual([1, 2]);
+  expect(listProbes()).toEqual([1, 2]);
 });
 
 test('replayed broadcasts do not replace later ones, even at a tab that has reloaded since', async () => {
   const { sim, host, ada, eve, relay, listBlamed } = openLargeRoom();
   await sim.waitFor(host.quorate.crash());
-  host.room.flash(1);
+  host.room.controlPlane.broadcast(createProbe(1));
   sim.advance(3_000);
   const recorded = relay.gossiped.filter(({ origin }) => origin === host.id);
   expect(recorded.length).toBeGreaterThan(1);
@@ -84,11 +89,10 @@ test('replayed broadcasts do not replace later ones, even at a tab that has relo
   for (const tab of [host, ada]) tab.open();
   eve.mesh.want(ada.id, 'test');
   sim.advance(10_000);
-  const flashed = vi.fn();
-  ada.room.onFlash(flashed);
+  const listProbes = recordProbes(ada);
   for (const signed of recorded) relay.gossip(signed);
   sim.advance(100);
-  expect(flashed).not.toHaveBeenCalled();
+  expect(listProbes()).toEqual([]);
   expect(seenBy(ada, host)?.nodeState).toBe('idle');
   expect(listBlamed()).toEqual([]);
 });
@@ -97,17 +101,17 @@ test.each([
   ['forged', 15],
   ['authentic', 200],
 ])('a flood of 1,000 %s broadcasts costs a neighbour fewer than %i verifications', (kind, limit) => {
-  const { sim, host, ada, eve, relay, listBlamed, flashes } = openLargeRoom();
+  const { sim, host, ada, eve, relay, listBlamed, listProbes } = openLargeRoom();
   sim.advance(20_000);
   const before = ada.signatureCounts.verified;
   const node = kind === 'forged' ? host.id : eve.id;
   for (let sequence = 1; sequence <= 1_000; sequence++) {
-    relay.gossip(relay.sign(node, { type: 'flash', node, serial: 666 }, { sequence }));
+    relay.gossip(relay.sign(node, createProbe(666), { sequence }));
     sim.advance(2);
   }
   expect(ada.signatureCounts.verified - before).toBeLessThan(limit);
-  host.room.flash(1);
-  sim.advanceUntil(() => flashes.includes(1), 5_000);
+  host.room.controlPlane.broadcast(createProbe(1));
+  sim.advanceUntil(() => listProbes().includes(1), 5_000);
   expect(listBlamed().filter((id) => id !== eve.id)).toEqual([]);
 });
 
@@ -117,7 +121,7 @@ test.each(['its own', 'a classmate’s'])(
     const { sim, host, ada, eve, relay } = openLargeRoom();
     const node = kind === 'its own' ? eve.id : ada.id;
     for (let sequence = 1; sequence <= 100; sequence++) {
-      relay.gossip(relay.sign(node, { type: 'flash', node, serial: 666 }, { sequence }));
+      relay.gossip(relay.sign(node, createProbe(666), { sequence }));
       sim.advance(20);
     }
     sim.advance(3_000);
@@ -128,10 +132,10 @@ test.each(['its own', 'a classmate’s'])(
 );
 
 test('a tab receives a linked tab’s broadcast once, although it also arrives by gossip', () => {
-  const { sim, eve, flashes } = openLargeRoom();
-  eve.room.flash(1);
+  const { sim, eve, listProbes } = openLargeRoom();
+  eve.room.controlPlane.broadcast(createProbe(1));
   sim.advance(3_000);
-  expect(flashes).toEqual([1]);
+  expect(listProbes()).toEqual([1]);
 });
 
 test('a tab that signs its own record wrongly does not get the neighbours that store it blamed', () => {

@@ -75,7 +75,7 @@ describe('control messages', () => {
     ['a command id', { ...command, id: tooMuch }],
     ['a reply id', { type: 'commandReply', id: tooMuch, error: null }],
     ['a document digest', { ...messages[4], document: tooMuch }],
-    ['a flash serial number', { type: 'flash', node: host, serial: tooMuch }],
+    ['a data channel id', { type: 'nodeChannel', id: tooMuch }],
     ['a fault count', { type: 'summary', events: [], faultCounts: { f: tooMuch } }],
   ])('rejects a message in which %s exceeds the maximum allowed integer', (_, message) => {
     expect(() => decodeControlMessage(encodeValue([controlPlaneVersion, message]))).toThrow(

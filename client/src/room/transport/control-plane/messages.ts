@@ -174,7 +174,6 @@ const ControlMessageSchema = v.variant('type', [
     events: v.pipe(v.array(v.unknown()), v.maxLength(maxEvidencePerMessage)),
   }),
   v.object({ type: v.literal('evidence'), events: v.pipe(v.array(v.unknown()), v.maxLength(64)) }),
-  v.object({ type: v.literal('flash'), node: NodeIdSchema, serial: CounterSchema }),
   v.object({
     type: v.literal('summary'),
     /** The node's latest `state` trace event. It is validated later, by the code that uses it. */
@@ -193,7 +192,7 @@ export type ControlMessage = v.InferOutput<typeof ControlMessageSchema>;
  * which authenticates the sender.
  */
 export type RoomBroadcast = Extract<ControlMessage, { type: (typeof broadcastTypes)[number] }>;
-const broadcastTypes = ['document', 'tab', 'requestSummaries', 'flash', 'summary', 'evidence'] as const;
+const broadcastTypes = ['document', 'tab', 'requestSummaries', 'summary', 'evidence'] as const;
 
 export function isRoomBroadcast(message: ControlMessage): message is RoomBroadcast {
   return broadcastTypes.some((type) => type === message.type);

@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/protocols/core';
 import { describe, expect, test } from 'vitest';
 import { createMeshHarness, type VirtualPage } from '../../../../testing/net/mesh-harness.js';
 import { createFakeIdentityProvider } from '../../../../testing/net/virtual-identity.js';
-import { createTabRecord } from '../../../../testing/room/fixtures.js';
+import { createProbe, createTabRecord, readProbe } from '../../../../testing/room/fixtures.js';
 import { stub } from '../../../../testing/room/stub.js';
 import { maxFullMeshSize, minLinksPerTab, Reachability } from '../../members/tabs/reachability.js';
 import { RoomLinks } from '../links/room-links.js';
@@ -34,7 +34,7 @@ function createRoom(fullMax = maxFullMeshSize) {
   const tabs = new Map<NodeId, Tab>();
   const closed = new Set<NodeId>();
   const removed = new Set<NodeId>();
-  let flashes = 0;
+  let probes = 0;
   /** How many times the overlays have called `isPresent` since virtual time last advanced. */
   let presenceChecks = 0;
 
@@ -44,6 +44,7 @@ function createRoom(fullMax = maxFullMeshSize) {
     const document = {
       version: null,
       group: null,
+      ownRun: null,
       workingGroups: null,
       groupOf: () => null,
       isRemoved: (node: NodeId) => removed.has(node),
@@ -88,7 +89,9 @@ function createRoom(fullMax = maxFullMeshSize) {
         },
       }),
     );
-    plane.messages.add((_from, message) => message.type === 'flash' && received.push(message.serial));
+    plane.messages.add(
+      (_from, message) => message.type === 'summary' && received.push(...readProbe(message)),
+    );
     plane.onLinkChange(() => links.update());
     plane.onBadMessage((from, { code, message }) => page.log.push(`bad ${from} ${code} ${message}`));
     plane.onRefused((by, { code }) => page.log.push(`refused ${by} ${code}`));
@@ -118,10 +121,10 @@ function createRoom(fullMax = maxFullMeshSize) {
       links.update();
     }
   };
-  const flash = (from: Tab): number => {
-    flashes += 1;
-    from.plane.broadcast({ type: 'flash', node: from.id, serial: flashes });
-    return flashes;
+  const probe = (from: Tab): number => {
+    probes += 1;
+    from.plane.broadcast(createProbe(probes));
+    return probes;
   };
   const close = (ids: readonly NodeId[]): void => {
     for (const id of ids) {
@@ -130,7 +133,7 @@ function createRoom(fullMax = maxFullMeshSize) {
       closed.add(id);
     }
   };
-  return { world, tabs, removed, open, present, advance, list, loseServer, flash, close };
+  return { world, tabs, removed, open, present, advance, list, loseServer, probe, close };
 }
 
 /** Creates a room whose tabs all join at once, and advances time while its overlay forms. */
@@ -175,7 +178,7 @@ describe('a room of forty tabs', () => {
     expect(Math.min(...links)).toBeGreaterThanOrEqual(2);
     expect(links.reduce((sum, count) => sum + count, 0) / tabs.length).toBeLessThanOrEqual(5);
     for (const from of tabs.filter((_, i) => i % 5 === 0)) {
-      const serial = room.flash(from);
+      const serial = room.probe(from);
       room.advance(5_000);
       expect(missed(tabs, from, serial)).toEqual([]);
     }
@@ -191,7 +194,7 @@ describe('a room of forty tabs', () => {
     const left = room.present();
     expect(left).toHaveLength(30);
     for (const from of left.filter((_, i) => i % 5 === 0)) {
-      const serial = room.flash(from);
+      const serial = room.probe(from);
       room.advance(3_000);
       expect(missed(left, from, serial)).toEqual([]);
     }
@@ -204,11 +207,11 @@ describe('a room of forty tabs', () => {
     const gossips = room.present().map(({ plane }) => plane);
     expect(gossips).toHaveLength(40);
     for (let i = 0; i < 32; i += 1) {
-      room.flash(from);
+      room.probe(from);
       room.world.clock.advance(200);
     }
     const before = messagesSent(room);
-    const serial = room.flash(from);
+    const serial = room.probe(from);
     // Advance too little for announcements or keepalives, so that only payloads are counted.
     room.world.clock.advance(1);
     expect(missed(room.present(), from, serial)).toEqual([]);
@@ -219,10 +222,10 @@ describe('a room of forty tabs', () => {
   test('delivers broadcasts promptly when all tabs repeatedly send at the same moment', () => {
     const room = createFormedRoom(40, 40_000);
     for (let round = 0; round < 10; round += 1) {
-      const flashes = room.present().map((from) => ({ from, serial: room.flash(from) }));
+      const probes = room.present().map((from) => ({ from, serial: room.probe(from) }));
       // No announcements or grafts have been sent yet, so everything arrived over the tree.
       room.world.clock.advance(100);
-      for (const { from, serial } of flashes) expect(missed(room.present(), from, serial)).toEqual([]);
+      for (const { from, serial } of probes) expect(missed(room.present(), from, serial)).toEqual([]);
     }
   });
 });
@@ -244,7 +247,7 @@ test('keeps a room of eight tabs connected after losing the server and three tab
     room.advance(20_000);
     const left = room.present();
     expect(left).toHaveLength(5);
-    const serial = room.flash(fewest);
+    const serial = room.probe(fewest);
     room.advance(5_000);
     expect(missed(left, fewest, serial), `room ${seed}`).toEqual([]);
     expectNoFault(left);
@@ -262,7 +265,7 @@ test('a tab whose last neighbour has closed still receives broadcasts from a tab
   const next = room.open(idOf(3));
   room.list();
   room.advance(20_000);
-  const serial = room.flash(next);
+  const serial = room.probe(next);
   room.advance(5_000);
   expect(missed(room.present(), next, serial)).toEqual([]);
   expectNoFault(room.present());
@@ -274,7 +277,7 @@ test('forms a sparse overlay for a hundred tabs that join at once and delivers a
   const links = tabs.reduce((sum, { reachability }) => sum + reachability.peers.size, 0);
   expect(links / tabs.length).toBeLessThanOrEqual(8);
   const from = first(tabs);
-  const serial = room.flash(from);
+  const serial = room.probe(from);
   room.advance(5_000);
   expect(missed(tabs, from, serial)).toEqual([]);
   expectNoFault(tabs);
@@ -311,7 +314,7 @@ test('does not split the overlay when links take different times to come up', ()
     room.advance(20_000);
     const tabs = room.present();
     const from = first(tabs);
-    const serial = room.flash(from);
+    const serial = room.probe(from);
     room.advance(5_000);
     expect(missed(tabs, from, serial), `room ${seed}`).toEqual([]);
   }
@@ -325,7 +328,7 @@ test('excludes a removed tab from the overlay, so that it neither receives nor f
   room.advance(30_000);
   const rest = room.present().filter(({ id }) => id !== gone);
   const from = first(rest);
-  const serial = room.flash(from);
+  const serial = room.probe(from);
   room.advance(3_000);
   expect(missed(rest, from, serial)).toEqual([]);
   expect(room.tabs.get(gone)?.received).not.toContain(serial);
@@ -335,7 +338,7 @@ test('excludes a removed tab from the overlay, so that it neither receives nor f
 test('a broadcast sent while the tab had no neighbour is delivered once it has one', () => {
   const room = createRoom();
   const [sender, receiver] = [room.open(idOf(1)), room.open(idOf(2))];
-  const serial = room.flash(sender);
+  const serial = room.probe(sender);
   room.list();
   room.advance(5_000);
   expect(receiver.received).toEqual([serial]);

@@ -2,8 +2,10 @@ import type { NodeId } from '@quorate/protocols/core';
 import type { Member } from '@quorate/runtime/wire';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../../../testing/net/virtual-network.js';
+import { createRunEntry } from '../../../../testing/room/fixtures.js';
 import { stub } from '../../../../testing/room/stub.js';
 import { Reachability, unusedLinkLingerMs } from '../../members/tabs/reachability.js';
+import type { RunEntry } from '../../state/document/document.js';
 import type { DoneCallback } from '../../state/done-callback.js';
 import { RoomLinks } from './room-links.js';
 import { RoomTopology } from './room-topology.js';
@@ -33,6 +35,7 @@ function roomLinks() {
   const document = {
     version: null,
     group: null,
+    ownRun: null as RunEntry | null,
     workingGroups: null,
     groupOf: () => null,
     isRemoved: (node: NodeId) => removed.has(node),
@@ -63,6 +66,10 @@ function roomLinks() {
     reachability.setMembers(members);
     links.update();
   };
+  const setRunServers = (servers: NodeId[]): void => {
+    document.ownRun = servers.length === 0 ? null : createRunEntry('run', servers);
+    links.update();
+  };
   const of = (owner: string) =>
     [...wanted]
       .filter((request) => request.startsWith(`${owner} `))
@@ -71,6 +78,7 @@ function roomLinks() {
     links,
     reachability,
     setMembers,
+    setRunServers,
     linked: reachability.peers,
     openTunnels,
     failedTunnels,
@@ -168,45 +176,45 @@ describe('link requests', () => {
   });
 
   test('keeps an unused link open if it is needed again before its grace period ends', () => {
-    const { links, setMembers, linked, clock, of } = roomLinks();
+    const { links, setMembers, setRunServers, linked, clock, of } = roomLinks();
     setMembers(others(5).map(member));
     for (const node of others(5)) linked.add(node);
-    links.setRunServers([id('self'), id(1), id(2)]);
+    setRunServers([id('self'), id(1), id(2)]);
     for (let round = 0; round < 10; round += 1) {
-      links.setRunServers(round % 2 === 0 ? [] : [id('self'), id(1), id(2)]);
+      setRunServers(round % 2 === 0 ? [] : [id('self'), id(1), id(2)]);
       clock.advance(unusedLinkLingerMs - 1);
       links.update();
       expect(of('node/servers')).toEqual([id(1), id(2)]);
     }
-    links.setRunServers([]);
+    setRunServers([]);
     clock.advance(unusedLinkLingerMs);
     links.update();
     expect(of('node/servers')).toEqual([]);
   });
 
   test('connects servers to each other, and a client to the servers from its first request until the run stops', () => {
-    const { links, setMembers, clock, of, openTunnels } = roomLinks();
+    const { links, setMembers, setRunServers, clock, of, openTunnels } = roomLinks();
     setMembers(others(30).map(member));
     const servers = others(5);
     for (const server of servers) openTunnels.add(server);
-    links.setRunServers([id('self'), ...servers, id('closed')]);
+    setRunServers([id('self'), ...servers, id('closed')]);
     expect(of('node/servers')).toEqual(servers);
-    links.setRunServers(servers);
+    setRunServers(servers);
     expect([of('node/servers'), of('node/client')]).toEqual([[], []]);
     links.ensureServerLinks();
     expect(of('node/client')).toEqual(servers);
     clock.advance(600_000);
     links.update();
     expect(of('node/client')).toEqual(servers);
-    links.setRunServers([]);
-    links.setRunServers(servers);
+    setRunServers([]);
+    setRunServers(servers);
     expect(of('node/client')).toEqual([]);
   });
 
   test('does not recompute links for every request from a busy client', () => {
-    const { links, setMembers, looks, clock, of } = roomLinks();
+    const { links, setMembers, setRunServers, looks, clock, of } = roomLinks();
     setMembers(others(30).map(member));
-    links.setRunServers(others(5));
+    setRunServers(others(5));
     links.ensureServerLinks();
     const { count } = looks;
     for (let i = 0; i < 10; i += 1) {
@@ -219,9 +227,9 @@ describe('link requests', () => {
   });
 
   test('opens a client’s tunnels one at a time, the leader’s first, and does not wait for one that fails', () => {
-    const { links, setMembers, of, openTunnels, failedTunnels } = roomLinks();
+    const { links, setMembers, setRunServers, of, openTunnels, failedTunnels } = roomLinks();
     setMembers(others(30).map(member));
-    links.setRunServers(others(5));
+    setRunServers(others(5));
     links.setLeader(id('3'));
     links.ensureServerLinks();
     expect(of('node/client')).toEqual([id('3')]);

@@ -2,7 +2,13 @@ import type { NodeId } from '@quorate/protocols/core';
 import { QuorateError } from '../../../api/error.js';
 import type { Mesh } from '../../../net/index.js';
 import { type TabServices, unusedLinkLingerMs } from '../../members/index.js';
-import { type DoneCallback, listGroupNodes, listSeatClaimants, listSigners } from '../../state/index.js';
+import {
+  type DoneCallback,
+  listControllers,
+  listGroupNodes,
+  listSeatClaimants,
+  listSigners,
+} from '../../state/index.js';
 import { maxFailures, type Tunnels, tunnelTiming } from '../tunnels/tunnels.js';
 import { ExtraLinkSelector, linkTimeoutMs, type RoomTopology } from './room-topology.js';
 
@@ -37,8 +43,6 @@ export class RoomLinks {
   readonly #extraLinks = new ExtraLinkSelector();
   readonly #servers: LinkRequestSet;
   readonly #clientLinks: LinkRequestSet;
-  #runServers: readonly NodeId[] = [];
-  #needsServerLinks = false;
   #isClient = false;
   #clientServers: ReadonlySet<NodeId> = new Set();
   #leader: NodeId | null = null;
@@ -54,17 +58,6 @@ export class RoomLinks {
     this.#extra = new LinkRequestSet(context, context.mesh, 'room/extra');
     this.#servers = new LinkRequestSet(context, context.mesh, 'node/servers');
     this.#clientLinks = new LinkRequestSet(context, context.tunnels, 'node/client');
-  }
-
-  /**
-   * Sets the nodes that are servers in this tab's run, or an empty list if there is no run. `needsLinks` is true
-   * if this tab needs a link to each of them, rather than a tunnel on demand.
-   */
-  setRunServers(servers: readonly NodeId[], needsLinks = servers.includes(this.#context.self)): void {
-    this.#runServers = servers;
-    this.#needsServerLinks = needsLinks;
-    if (servers.length === 0) this.#isClient = false;
-    this.update();
   }
 
   /** Connects to the run's servers until no run is active, because this tab is about to send them a request. */
@@ -83,27 +76,28 @@ export class RoomLinks {
 
   /** Recomputes presence and link requests. Call it when a link or record changes, and periodically. */
   update(): void {
-    const { self, topology, reachability, roster, scheduler } = this.#context;
+    const { self, topology, reachability, document } = this.#context;
     reachability.update();
-    const { peers: linked, present, reachable, tabCount } = reachability;
-    const areGroupsWorking = this.#context.document.workingGroups !== null;
+    const { present, reachable, tabCount } = reachability;
+    const { version, ownRun: run } = document;
+    const areGroupsWorking = document.workingGroups !== null;
     if (this.#wereGroupsWorking && !areGroupsWorking) topology.reunite(present);
     this.#wereGroupsWorking = areGroupsWorking;
-    const countOf = (node: NodeId): number => roster.linksOf(node).length;
-    const servers = new Set(this.#runServers.filter((node) => node !== self && present.has(node)));
-    const none: ReadonlySet<NodeId> = new Set();
-    const maxLingering = tabCount > lingerLimit.fromTabs ? lingerLimit.links : undefined;
-    const members = listGroupNodes(this.#context.document.version?.document) ?? [];
-    const claimants = listSeatClaimants(this.#context.document.version?.document);
-    const required = [...this.#listTeachers(), ...members, ...claimants].filter(
+    const members = listGroupNodes(version?.document) ?? [];
+    const required = [...this.#listTeachers(), ...members, ...listSeatClaimants(version?.document)].filter(
       (node) => node !== self && reachability.isPresent(node),
     );
     const neighbours = new Set([...topology.neighbours(present, reachable), ...required]);
-    this.#overlay.set(neighbours, maxLingering);
-    this.#extra.set(this.#extraLinks.choose({ present, linked, countOf, nowMs: scheduler.now() }));
-    this.#servers.set(this.#needsServerLinks ? servers : none);
-    this.#connectAsClient(this.#isClient && !this.#needsServerLinks ? servers : none);
-    this.#clientLinks.set(this.#clientServers);
+    this.#overlay.set(neighbours, tabCount > lingerLimit.fromTabs ? lingerLimit.links : undefined);
+    this.#extra.set(this.#extraLinks.choose(this.#context));
+    const servers = new Set(run?.servers.filter((node) => present.has(node)));
+    const none: ReadonlySet<NodeId> = new Set();
+    // A pause must reach the servers at once, and gossip takes seconds to bypass a tab that has closed or is asleep.
+    const needsLinks =
+      run?.servers.includes(self) || (version !== null && listControllers(version).includes(self));
+    if (run === null) this.#isClient = false;
+    this.#servers.set(needsLinks ? servers : none);
+    this.#connectAsClient(this.#isClient && !needsLinks ? servers : none);
   }
 
   /** Records the leader, to which a client connects first. */
@@ -114,7 +108,7 @@ export class RoomLinks {
   }
 
   /**
-   * Updates `#clientServers`. In a large room, each tunnel after the leader's waits until the previous one has opened or
+   * Requests a client's connections to the servers. In a large room, each tunnel after the leader's waits until the previous one has opened or
    * failed. If a whole class opened all of them at once, the handshakes would time out behind one another.
    */
   #connectAsClient(servers: ReadonlySet<NodeId>): void {
@@ -124,6 +118,7 @@ export class RoomLinks {
       reachability.peers.has(id) || tunnels.peers.has(id) || tunnels.hasFailed(id);
     for (const id of servers) if (!reachability.isLargeRoom || [...wanted].every(isSettled)) wanted.add(id);
     this.#clientServers = wanted;
+    this.#clientLinks.set(wanted);
   }
 
   /**

@@ -1,5 +1,6 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { describe, expect, test } from 'vitest';
+import { stub } from '../../../../testing/room/stub.js';
 import { maxFullMeshSize, minLinksPerTab } from '../../members/tabs/reachability.js';
 import { ExtraLinkSelector, RoomTopology } from './room-topology.js';
 
@@ -79,13 +80,19 @@ function extraLinks(counts: readonly number[] = []) {
   const links = new ExtraLinkSelector();
   const linked = new Set<NodeId>();
   const present = new Set(tabs);
-  const countOf = (node: NodeId) => counts[tabs.indexOf(node)] ?? 5;
+  const linksOf = (node: NodeId) => tabs.slice(0, counts[tabs.indexOf(node)] ?? 5);
   let nowMs = 0;
   const after = (seconds: number) => {
     let chosen: ReadonlySet<NodeId> = new Set();
     for (let i = 0; i < seconds; i += 1) {
       nowMs += 1_000;
-      chosen = links.choose({ present, linked, countOf, nowMs });
+      chosen = links.choose(
+        stub({
+          reachability: { present, peers: linked },
+          roster: { linksOf },
+          scheduler: { now: () => nowMs },
+        }),
+      );
     }
     return [...chosen];
   };

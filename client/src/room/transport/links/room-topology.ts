@@ -1,5 +1,5 @@
 import { compareIds, type NodeId } from '@quorate/protocols/core';
-import { maxFullMeshSize, minLinksPerTab } from '../../members/index.js';
+import { maxFullMeshSize, minLinksPerTab, type TabServices } from '../../members/index.js';
 import { hashText } from '../../state/index.js';
 import type { RoomGossipOverlay } from '../control-plane/room-overlay.js';
 
@@ -86,16 +86,6 @@ function shuffleBySeed(tabs: readonly NodeId[], seed: string): NodeId[] {
   return places.map(({ id }) => id);
 }
 
-type TabConnectivitySnapshot = {
-  /** All present tabs except this one. */
-  readonly present: ReadonlySet<NodeId>;
-  /** The tabs to which this tab has an open link. */
-  readonly linked: ReadonlySet<NodeId>;
-  /** Returns the number of links that a tab reports having. */
-  readonly countOf: (node: NodeId) => number;
-  readonly nowMs: number;
-};
-
 /**
  * Chooses extra links for a tab that has too few. HyParView rejects neighbour requests when a view is full,
  * which in a small room can leave a tab with a single neighbour.
@@ -106,8 +96,9 @@ export class ExtraLinkSelector {
   #enoughSinceMs: number | null = null;
 
   /** Returns the tabs to link to in addition to the overlay's neighbours. */
-  choose(seen: TabConnectivitySnapshot): ReadonlySet<NodeId> {
-    const { present, linked, countOf, nowMs } = seen;
+  choose({ reachability, roster, scheduler }: TabServices): ReadonlySet<NodeId> {
+    const [{ present, peers: linked }, nowMs] = [reachability, scheduler.now()];
+    const countOf = (node: NodeId): number => roster.linksOf(node).length;
     const waitMs = Math.max(linkTimeoutMs, extraLinkGraceMsPerTab * present.size);
     const isEnough = linked.size >= Math.min(minLinksPerTab, present.size);
     this.#held = new Set([...this.#held].filter((node) => present.has(node)));
@@ -121,21 +112,13 @@ export class ExtraLinkSelector {
       this.#held = new Set([...this.#held].filter((node) => countOf(node) <= minLinksPerTab));
     else if (this.#shortSinceMs !== null && nowMs - this.#shortSinceMs >= waitMs) {
       this.#shortSinceMs = nowMs;
-      this.#held = this.#refill(seen);
+      // Replace the extra links that are not up, preferring tabs that have few links themselves.
+      const candidates = [...present]
+        .filter((node) => !linked.has(node) && !this.#held.has(node))
+        .sort((a, b) => countOf(a) - countOf(b));
+      const kept = [...this.#held].filter((node) => linked.has(node));
+      this.#held = new Set([...kept, ...candidates.slice(0, minLinksPerTab - linked.size)]);
     }
     return this.#held;
-  }
-
-  /**
-   * Keeps the extra links that are up and replaces the rest, preferring tabs that have few links themselves.
-   */
-  #refill({ present, linked, countOf }: TabConnectivitySnapshot): ReadonlySet<NodeId> {
-    const stored = [...this.#held].filter((node) => linked.has(node));
-    const candidates = [...present]
-      .filter((node) => !linked.has(node) && !this.#held.has(node))
-      .map((node) => ({ node, links: countOf(node) }))
-      .sort((a, b) => a.links - b.links);
-    const chosen = candidates.slice(0, minLinksPerTab - linked.size).map(({ node }) => node);
-    return new Set([...stored, ...chosen]);
   }
 }

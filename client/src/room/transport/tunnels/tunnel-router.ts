@@ -3,33 +3,13 @@ import { findRoute, maxTabs } from '../../members/index.js';
 import type { RoomServices } from '../control-plane/control-plane.js';
 import { type ControlMessage, maxRouteLength } from '../control-plane/messages.js';
 
-/**
- * Rate limits on the packets received from one neighbour. They are high enough for a full room to open all
- * its tunnels at once.
- */
-const packetLimits = {
-  burst: 8_000,
-  perSecond: 4_000,
-  bytesBurst: 8 * 1024 * 1024,
-  bytesPerSecond: 2 * 1024 * 1024,
-} as const;
-/**
- * Rate limits on the packets forwarded to one neighbour. They are half of the limits that the neighbour
- * enforces, so that forwarding a flood neither saturates the link nor makes this tab exceed those limits.
- */
-const forwardingLimits = {
-  burst: 4_000,
-  perSecond: 2_000,
-  bytesBurst: 4 * 1024 * 1024,
-  bytesPerSecond: 1024 * 1024,
-} as const;
-/** The share of `forwardingLimits` that the packets from one neighbour may use. */
-const forwardingShare = {
-  burst: 2_000,
-  perSecond: 1_000,
-  bytesBurst: 2 * 1024 * 1024,
-  bytesPerSecond: 512 * 1024,
-} as const;
+/** Returns a share of the rate limits that allow a full room to open all its tunnels at once. */
+const scaleLimits = (share: number) => ({
+  burst: share * 8_000,
+  perSecond: share * 4_000,
+  bytesBurst: share * 8 * 1024 * 1024,
+  bytesPerSecond: share * 2 * 1024 * 1024,
+});
 
 type RoutedPacket = Extract<ControlMessage, { type: 'tunnel' }>;
 
@@ -49,9 +29,12 @@ export type TunnelRouterDependencies = RoomServices & {
  */
 export class TunnelRouter {
   readonly #context: TunnelRouterDependencies;
-  readonly #budgets = new KeyedTokenBuckets(packetLimits);
-  readonly #forwardingBudgets = new KeyedTokenBuckets(forwardingLimits);
-  readonly #shares = new KeyedTokenBuckets(forwardingShare);
+  /** Limits the packets received from each neighbour. */
+  readonly #budgets = new KeyedTokenBuckets(scaleLimits(1));
+  /** Limits the packets forwarded to each neighbour, so that a flood stays below what that neighbour accepts. */
+  readonly #forwardingBudgets = new KeyedTokenBuckets(scaleLimits(1 / 2));
+  /** Limits the part of such a budget that the packets from one neighbour may use. */
+  readonly #shares = new KeyedTokenBuckets(scaleLimits(1 / 4));
   /** The current route to each peer, which starts with this tab. */
   readonly #routes = new Map<NodeId, NodeId[]>();
   /**
