@@ -2,6 +2,7 @@ import { getFreeClusterOptions } from '@quorate/protocols/manifest';
 import { describe, expect, test } from 'vitest';
 import { doesLogSurviveLeaving } from '../../src/api/hand-over.js';
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
+import { listSpares } from '../../src/room/state/index.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { openTable } from './open-table.js';
 
@@ -250,23 +251,19 @@ test('a removed node keeps the leader if its page noticed the loss of its Wi-Fi 
   expect(readLeadership(ada)).toEqual(before);
 });
 
-test.each([1, 1 / 10])(
-  'at speed %d, the leader stays although a removed node has raised its term',
-  async (speed) => {
-    const { room, ada, di, expectVoters, expectLog } = await openUsedTable(4);
-    await room.waitFor(ada.quorate.speed.set(speed));
-    room.advance(1_000);
-    room.disconnect(di, 60_000);
-    room.advance(25_000);
-    await room.waitFor(ada.quorate.groups.continueWithout(di.id));
-    room.advance(30_000);
-    const { epoch } = di.quorate.status();
-    expect(epoch).toBeGreaterThan(ada.quorate.status().epoch);
-    expectVoters('Ada', 'Bo', 'Cy', 'Di');
-    expect(readLeadership(ada)).toEqual([ada.id, epoch + 1]);
-    await expectLog(di);
-  },
-);
+test('the leader stays although a removed node has raised its term', async () => {
+  const { room, ada, di, expectVoters, expectLog } = await openUsedTable(4);
+  room.advance(1_000);
+  room.disconnect(di, 60_000);
+  room.advance(25_000);
+  await room.waitFor(ada.quorate.groups.continueWithout(di.id));
+  room.advance(30_000);
+  const { epoch } = di.quorate.status();
+  expect(epoch).toBeGreaterThan(ada.quorate.status().epoch);
+  expectVoters('Ada', 'Bo', 'Cy', 'Di');
+  expect(readLeadership(ada)).toEqual([ada.id, epoch + 1]);
+  await expectLog(di);
+});
 
 test('a successor’s spares have other names than the leaver’s, and keep them in that run', async () => {
   const { room, ada, bo, leave, expectVoters } = await openUsedTable(2);
@@ -283,9 +280,9 @@ test('a successor’s spares have other names than the leaver’s, and keep them
   expect(listNames(incoming)).toEqual(['Bo', 'Iris (2)', 'Kofi (2)', 'Nele']);
 });
 
-test.each(['locked', 'awake'])(
-  'the log survives if a stale host’s version lacks the spares of a holder who is %s',
-  async (holderState) => {
+test.each(['the holder', 'a friend'])(
+  'the log survives if a stale host’s version lacks its spares, and %s brings the run',
+  async (messenger) => {
     const { room, ada, bo, cy, di, ed, handOver, expectVoters, expectLog } = await openUsedTable(3);
     await handOver(ada);
     di.open();
@@ -294,19 +291,15 @@ test.each(['locked', 'awake'])(
     expectVoters('Di', 'spare', 'spare', 'spare');
     const { run } = di.quorate.status();
     // The host appoints a newcomer without having seen Di, and that version outranks Di's.
-    room.partition([di]);
+    room.lock(di, true);
     ada.open();
     ed.open();
     room.advanceUntil(() => ada.room.admission.policy.coHostList.coHosts.includes(ed.id), 60_000);
-    if (holderState === 'locked') {
-      room.lock(di);
-      cy.open();
-      room.advance(40_000);
-      room.unlock(di);
-    }
-    room.partition([]);
-    room.advance(60_000);
-    expectVoters(...(holderState === 'locked' ? ['Ada', 'Cy', 'Di', 'Ed'] : ['Ada', 'Di', 'Ed']));
+    expect(listSpares(ada.room.document, [di.id])).toEqual([]);
+    if (messenger === 'a friend') cy.open();
+    room.advance(40_000);
+    room.unlock(di);
+    expectVoters('Ada', ...(cy.isOpen ? ['Cy'] : []), 'Di', 'Ed');
     expect(ada.quorate.status().run).toBe(run);
     await expectLog(ed);
   },

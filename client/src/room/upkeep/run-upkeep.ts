@@ -47,10 +47,6 @@ type Plan = {
   readonly people: readonly NodeId[];
   readonly joined: readonly NodeId[];
   readonly left: readonly NodeId[];
-  /** Whether some of `left` have not provably departed. This tab's room document may only lack their seats or entries. */
-  readonly isUnexplained: boolean;
-  /** Whether those may be the spares of an absent member, who registers them again on returning. */
-  readonly awaitsHolder: boolean;
   /** The spares among the voters that are still needed. */
   readonly spares: readonly NodeId[];
   readonly missingSpares: number;
@@ -130,38 +126,34 @@ export class RunUpkeep {
       .flatMap(({ node }) => (voters.includes(node) ? node : []))
       .sort((a, b) => rank(a) - rank(b))
       .slice(0, count);
-    const left = voters.filter((node) => !people.includes(node) && !findSpare(room.document, node));
-    const isUnexplained = left.some((node) => !this.#hasDeparted(node));
     return {
       run,
       seen,
       membership,
       people,
       joined: people.filter((node) => !voters.includes(node)),
-      left,
-      isUnexplained,
-      awaitsHolder: isUnexplained && people.some((node) => !isAtTable(room, node)),
+      left: voters.filter((node) => !people.includes(node) && !findSpare(room.document, node)),
       spares,
       missingSpares: count - spares.length,
     };
   }
 
   /** Returns whether the run differs from the table, and has done so for long enough. */
-  #isDue(plan: Plan): boolean {
-    const { run, membership, people, joined, left, spares, missingSpares } = plan;
+  #isDue({ run, membership, people, joined, left, spares, missingSpares }: Plan): boolean {
     const wanted = [...people, ...spares];
     const isEqual =
       missingSpares + membership.learners.length + membership.incoming.length === 0 &&
       [membership.voters, listActiveServers(run)].every((nodes) => areSameNodes(nodes, wanted));
-    const key =
-      isEqual || run.paused || people.length === 0 ? '' : [run.id, joined, left, plan.awaitsHolder].join(' ');
+    const key = isEqual || run.paused || people.length === 0 ? '' : [run.id, joined, left].join(' ');
     if (key !== this.#difference.key)
       this.#difference = { key, sinceMs: this.#nowMs, pendingAtMs: -Infinity };
     if (key === '') return false;
     this.#requestCheck();
-    return this.#nowMs - this.#difference.sinceMs >= waitMs[plan.isUnexplained ? 'limit' : 'settle'];
+    const isUnexplained = left.some((node) => !this.#hasDeparted(node));
+    return this.#nowMs - this.#difference.sinceMs >= waitMs[isUnexplained ? 'limit' : 'settle'];
   }
 
+  /** A voter without a seat may only be unknown to this tab, whose room document can lag behind the group's. */
   #hasDeparted(node: NodeId): boolean {
     const room = this.#room;
     const { groupWork, removed = [], replaced = [] } = room.document ?? {};
@@ -172,15 +164,17 @@ export class RunUpkeep {
   }
 
   /** Returns whether the voters cannot change: the protocol's are fixed, or a quorum will never return. */
-  #needsNewRun({ run, membership, awaitsHolder }: Plan): boolean {
+  #needsNewRun({ run, membership }: Plan): boolean {
     if (findManifest(run.protocol)?.voters.canChange !== true) return true;
-    if (awaitsHolder) return false;
     // A configuration that names a retired server is out of date, and says nothing about the quorum.
     if ([...membership.voters, ...membership.incoming].some((node) => run.retired.includes(node)))
       return false;
     const { document } = this.#room;
-    const mayReturn = (member: NodeId): boolean =>
-      document?.group?.members.includes(member) === true && !run.excluded.includes(member);
+    // A conflict can drop a voter's seat or its entry as a spare. Both are restored when its phone returns.
+    const isUnknown = (node: NodeId): boolean =>
+      !this.#hasDeparted(node) && !document?.groupWork?.formerSeats?.some((seat) => seat.node === node);
+    const mayReturn = (node: NodeId): boolean =>
+      !run.excluded.includes(node) && (document?.group?.members.includes(node) || isUnknown(node));
     return (
       findVoterSetWithoutMajority(membership, (node) =>
         mayReturn(findSpare(document, node)?.holder ?? node),
