@@ -429,6 +429,19 @@ export const roomMutants: readonly BaseMutant[] = [
     foundBy: ['revocation-holds'],
   },
   {
+    name: 'dismissal-keeps-false-entries',
+    description: 'A dismissal forgets the replaced keys that the co-host has recorded.',
+    edits: [
+      {
+        file: 'room/state/changes/admission-changes',
+        find: 'isRoutine || coHosts.includes(node)',
+        replace: 'true',
+      },
+    ],
+    maxSeeds: 500,
+    foundBy: ['room-recovers'],
+  },
+  {
     name: 'replaced-page-keeps-running',
     description: 'A page stops its node worker when another page takes over its node.',
     edits: [

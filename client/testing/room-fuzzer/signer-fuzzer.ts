@@ -152,10 +152,9 @@ class SignerFuzzer {
     const { members } = host.quorate;
     if (this.#role === 'co-host') await this.#require('dismiss', () => members.dismiss(this.#eve.id));
     // The host's tab removes a co-host by itself if the document reports its key as replaced.
-    const isReplaced = host.room.document?.removed.includes(this.#eve.id) === true;
-    if (!isReplaced) await this.#require('remove', () => members.remove(this.#eve.id));
-    // Without a teacher, that cannot be told from a friend's return with a new key. See SECURITY.md.
-    if (!isReplaced || this.#role !== 'friend') this.#checkEntries();
+    if (!host.room.document?.removed.includes(this.#eve.id))
+      await this.#require('remove', () => members.remove(this.#eve.id));
+    this.#checkEntries();
     // A co-host can unlock the room until it is dismissed.
     if (this.#role !== 'student' || !host.quorate.room().locked)
       await this.#require('lock', () => members.lock());

@@ -12,6 +12,7 @@ import { listSeated } from '../../../api/seating.js';
 import type { RoomInfo } from '../../../api/types.js';
 import type { Scheduler } from '../../../net/index.js';
 import { type RoomDocuments, type Spare, SpareSchema, spareNames } from '../../state/index.js';
+import { normalizeNameForComparison } from '../tabs/names.js';
 import type { Roster } from '../tabs/roster.js';
 import type { Admission } from './admission.js';
 
@@ -89,11 +90,20 @@ export class AdmittedMembers {
    */
   listVerified(): { admitted: NodeId[]; spares: Spare[] } {
     const { spares } = this.seen;
-    const names = new Map(this.#listKnown().map(({ nodeId, name }) => [nodeId, name]));
     const unverified = (this.#context.document.version?.document.spares ?? [])
       .filter(({ node, holder }) => !spares.some((each) => each.node === node && each.holder === holder))
-      .flatMap(({ node, slot }) => (names.get(node) === spareNames[slot] ? node : []));
+      .flatMap(({ node, slot }) => (this.#findName(node) === spareNames[slot] ? node : []));
     return { admitted: this.listIds().filter((node) => !unverified.includes(node)), spares };
+  }
+
+  /** Returns whether this tab has seen `node`, and under the same name as `other` if it has seen that too. */
+  isNamesake(node: NodeId, other: NodeId): boolean {
+    const [name, otherName = name] = [node, other].map((id) => this.#findName(id));
+    return !!name && normalizeNameForComparison(name) === normalizeNameForComparison(otherName ?? '');
+  }
+
+  #findName(node: NodeId): string | undefined {
+    return this.#listKnown().find(({ nodeId }) => nodeId === node)?.name;
   }
 
   #listKnown(): KnownMember[] {

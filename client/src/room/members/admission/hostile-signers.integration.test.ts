@@ -241,6 +241,14 @@ describe('the founder removes a friend and continues after that friend has', () 
     await expectRecovery(sim);
   });
 
+  test.each([0, 1])('named member %i as the successor of her key', async (index) => {
+    const sim = await openStudyGroup();
+    const eve = sim.tab(2);
+    publish(eve, forge(eve, (_, node) => ({ replaced: [{ node, by: sim.tab(index).id }] })).signed);
+    await expectRecovery(sim);
+    expect(listDistrusted(sim.host.room.document)).toEqual([eve.id]);
+  });
+
   test('filled every list of keys', async () => {
     const sim = await openStudyGroup();
     const { signed, policy } = forge(sim.tab(2), ({ admission }, holder) => ({

@@ -106,7 +106,7 @@ function dismiss(document: RoomDocument, change: Dismissal, context: ChangeConte
   const formerKeys = dismissed.filter((node) => getCurrentKey(document, node) !== node);
   // Without a teacher, every friend who returns with a new key causes a dismissal, which is no sign of hostility.
   const isRoutine = isExtensible && change.kind === 'dismiss' && formerKeys.length > 0;
-  const seats = dismissed.map((node) => getCurrentKey(document, node));
+  const seats = isRoutine ? formerKeys.map((node) => getCurrentKey(document, node)) : dismissed;
   const others = work?.groups.filter(({ members }) => !seats.some((node) => members.includes(node))) ?? [];
   const unknown = without(listSeated(work), admitted);
   const formerCoHosts = union(without(admission.formerCoHosts, dismissed), dismissed).slice(
