@@ -337,6 +337,7 @@ export class NodeWorker {
         return;
       case 'membership':
         this.#membership = message;
+        this.#node.tuner.followServers();
         return trace.refreshSummary();
       case 'breakpoints':
         return runtime.setBreakpoints(message.run, message.breakpoints);

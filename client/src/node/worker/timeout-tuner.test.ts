@@ -35,7 +35,7 @@ function tune(delays: number[], name = 'raft', leader = 'self', forMs = 30_000) 
   });
   tuner.start();
   clock.advance(forMs);
-  return { clock, tuner, timeouts, sentTo, sentFlags, lossy };
+  return { clock, tuner, timeouts, sentTo, sentFlags, lossy, voters };
 }
 
 test.each([
@@ -97,6 +97,16 @@ test('forgets the slow echoes of workers that were still starting', () => {
   delays.fill(2);
   clock.advance(100);
   expect(timeouts.at(-1)).toBe(10);
+});
+
+test('measures its round trips as soon as it is permitted as a server', () => {
+  const { clock, tuner, timeouts, voters } = tune([200, 200], 'raft', 'self', 0);
+  const servers = voters.splice(0);
+  tuner.start();
+  voters.push(...servers);
+  tuner.followServers();
+  clock.advance(1_000);
+  expect(timeouts.at(-1)).toBe(700);
 });
 
 test('limits the rate of its echoes', () => {

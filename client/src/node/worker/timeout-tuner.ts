@@ -75,6 +75,7 @@ export class TimeoutTuner {
   #lastToken = 0;
   #seedMs = 0;
   #minTimeoutMs = 0;
+  #wasServer = false;
   readonly #lossAtMs = { seen: Number.NEGATIVE_INFINITY, reported: Number.NEGATIVE_INFINITY };
 
   #cancelTick: (() => void) | undefined;
@@ -109,6 +110,13 @@ export class TimeoutTuner {
     if (!this.#peers.has(id) || this.#minTimeoutMs > 0) return;
     this.#seedMs = Math.min(Math.max(this.#seedMs, roundTripMs), maxSeedMs);
     this.#tune(false);
+  }
+
+  /** Probes at once if this node has just been permitted as a server. It may be a voter before the next periodic probe. */
+  followServers(): void {
+    const { self, getServers } = this.#context;
+    if (!this.#wasServer && getServers().includes(self)) this.start();
+    this.#wasServer = getServers().includes(self);
   }
 
   /** Probes now, and then periodically until the run ends. */
