@@ -168,6 +168,7 @@ class Evening {
     this.#join();
     for (let ms = 0; ms < joinMs && this.#ledger.listProblems().length > 0; ms += turnMs)
       await this.pass(turnMs);
+    for (const problem of this.#ledger.listProblems()) table.fail(`${problem} after ${tab.name}’s return`);
     const after = friend.quorate.status();
     if (after.run !== run || !after.voters.includes(tab.id) || after.epoch !== expected)
       table.fail(

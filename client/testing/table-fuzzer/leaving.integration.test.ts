@@ -304,3 +304,13 @@ test.each(['the holder', 'a friend'])(
     await expectLog(ed);
   },
 );
+
+test('spares stop again when the friend whom they have replaced returns', async () => {
+  const { cy, handOver, expectVoters } = await openUsedTable(3);
+  for (let i = 0; i < 2; i++) {
+    await handOver(cy);
+    expectVoters('Ada', 'Bo', 'spare', 'spare');
+    cy.open();
+    expectVoters('Ada', 'Bo', 'Cy');
+  }
+});

@@ -93,13 +93,17 @@ export class SpareKeeper {
     if (!this.#admitted.has(slot) && slot < countReserveSpares(this.#room)) return true;
     // A lesson's runs can differ in size.
     if (document.lesson !== null && this.#running.has(slot)) return true;
-    const isRequested = slot <= this.#request.lastSlot && this.#request.occasion === this.#occasion;
     const node = this.#findNode(slot) || this.#findLostSigner(slot)?.node;
     const run = document.runs.at(-1);
-    return isRequested || (run !== undefined && listActiveServers(run).some((server) => server === node));
+    return (
+      slot <= this.#request.lastSlot ||
+      (run !== undefined && listActiveServers(run).some((server) => server === node))
+    );
   }
 
   #update(): void {
+    // The same occasion can recur, because retired servers return.
+    if (this.#request.occasion !== this.#occasion) this.#request.lastSlot = -1;
     for (const slot of spareNames.keys()) {
       const stop = this.#running.get(slot);
       if (this.#responds(slot)) this.#admitted.add(slot);
