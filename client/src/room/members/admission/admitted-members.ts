@@ -30,7 +30,7 @@ const maxRemembered = 2 * signalingLimits.maxMembers;
 
 type KnownMember = Member & { readonly epoch: number };
 
-export type AdmittedMembersDependencies = {
+type AdmittedMembersDependencies = {
   readonly admission: Admission;
   readonly roster: Pick<Roster, 'list'>;
   readonly document: Pick<RoomDocuments, 'version'>;

@@ -11,7 +11,7 @@ import { isInflated } from '../document/sign-document.js';
 import { isListExtensible, type RoomDocumentVersion } from '../document/signed.js';
 import { findSpare, listSpares } from '../document/spares.js';
 import { checkDocumentChangePermission } from './change-rules.js';
-import type { ChangeContext, ChangeOf, DocumentChange, Reducers } from './changes.js';
+import type { ChangeContext, ChangedFields, ChangeOf, Reducers } from './changes.js';
 import { createPermissionDeniedError } from './permissions.js';
 
 const { maxMembers, maxCoHosts, maxFormerCoHosts } = signalingLimits;
@@ -23,8 +23,11 @@ export const admissionReducers = {
   remove(document, change, context) {
     const { nodes, admitted } = change;
     const { speedOverride } = document;
-    const next = removeMembers(dismiss(document, change, context), nodes, admitted);
+    // Without a teacher every member is a co-host, so a removal dismisses too.
+    const dismissal = context.version.coHostList.appointments && dismiss(document, change, context);
+    const next = removeMembers({ ...document, ...dismissal }, nodes, admitted);
     return {
+      ...dismissal,
       ...next,
       // A removed key is distrusted, even if a co-host has recorded it as replaced.
       replaced: next.replaced.filter(({ node }) => !nodes.includes(node)),
@@ -39,6 +42,14 @@ export const admissionReducers = {
       removed: without(removed, [node]),
       replaced: replaced.filter((key) => key.node !== node),
     };
+  },
+  appoint({ host, removed }, { node }, { version }) {
+    if (removed.includes(node))
+      throw new QuorateError('not-allowed', 'That tab has been removed from the room.');
+    const coHosts = without(union(version.coHostList.coHosts, [node]), [host]);
+    if (coHosts.length > maxCoHosts)
+      throw new QuorateError('too-large', `A room has at most ${maxCoHosts} co-hosts.`);
+    return { coHosts };
   },
   addSpare,
   dismiss,
@@ -58,51 +69,30 @@ export function applyNewerRules(version: RoomDocumentVersion, newest = version.p
   return { ...version, document: { ...document, admission: newest.admission, removed, groupWork } };
 }
 
-type Dismissal = ChangeOf<'dismiss' | 'remove'>;
-
-/** Returns the co-hosts that a change dismisses. Without a teacher every member is one, so a removal dismisses too. */
-function listDismissed(change: Dismissal, { version, signer }: ChangeContext): NodeId[] {
-  const { coHosts, appointments } = version.coHostList;
-  if (change.kind === 'dismiss') return coHosts.filter((node) => node === change.node);
-  const nodes = appointments ? coHosts.filter((node) => change.nodes.includes(node)) : [];
-  if (nodes.some((node) => checkDocumentChangePermission(version, signer, { kind: 'dismiss', node })))
-    throw createPermissionDeniedError();
-  return nodes;
-}
-
-/** Returns the co-hosts after a change. */
-export function changeCoHosts(change: DocumentChange, context: ChangeContext): readonly NodeId[] {
-  const { coHosts, appointments } = context.version.coHostList;
-  const { document } = context.version;
-  const { host, removed, groupWork } = document;
-  if (change.kind === 'dismiss' || change.kind === 'remove') {
-    const dismissed = listDismissed(change, context);
-    const others = without(coHosts, dismissed);
-    if (dismissed.length === 0 || !appointments || context.signer !== host) return others;
-    // A dismissed co-host may have appointed keys that nobody sees at the table.
-    const isSeated = (node: NodeId) => findGroupOf(groupWork?.groups ?? [], getCurrentKey(document, node));
-    return others.filter((node) => change.admitted.includes(node) && isSeated(node));
-  }
-  if (change.kind !== 'appoint' || change.node === host || coHosts.includes(change.node)) return coHosts;
-  if (removed.includes(change.node))
-    throw new QuorateError('not-allowed', 'That tab has been removed from the room.');
-  if (coHosts.length >= maxCoHosts)
-    throw new QuorateError('too-large', `A room has at most ${maxCoHosts} co-hosts.`);
-  return [...coHosts, change.node];
-}
-
 /**
  * Resets whatever a co-host can have written about other keys. Only the members and spares that the signer has seen for
  * itself remain, no key counts as replaced, and every other table starts a new generation.
  */
-function dismiss(document: RoomDocument, change: Dismissal, context: ChangeContext): RoomDocument {
-  const dismissed = listDismissed(change, context);
-  if (dismissed.length === 0) return document;
+function dismiss(
+  document: RoomDocument,
+  change: ChangeOf<'dismiss' | 'remove'>,
+  { version, signer }: ChangeContext,
+): ChangedFields {
+  const named = change.kind === 'dismiss' ? [change.node] : change.nodes;
+  const dismissed = version.coHostList.coHosts.filter((node) => named.includes(node));
+  if (dismissed.length === 0) return {};
+  if (dismissed.some((node) => checkDocumentChangePermission(version, signer, { kind: 'dismiss', node })))
+    throw createPermissionDeniedError();
   const { admitted, spares = [] } = change;
   const { admission, removed, replaced, groupWork: work } = document;
   const isKnown = ({ node }: { readonly node: NodeId }) => admitted.includes(node) || removed.includes(node);
-  const isExtensible = isListExtensible(context.version);
-  const coHosts = changeCoHosts(change, context);
+  const isExtensible = isListExtensible(version);
+  // Without a teacher, a dismissed co-host may have appointed keys that nobody sees at the table.
+  const isAtTable = (node: NodeId) =>
+    admitted.includes(node) && listSeated(work).includes(getCurrentKey(document, node));
+  const coHosts = without(version.coHostList.coHosts, dismissed).filter(
+    (node) => !isExtensible || signer !== document.host || isAtTable(node),
+  );
   const formerKeys = dismissed.filter((node) => getCurrentKey(document, node) !== node);
   // Without a teacher, every friend who returns with a new key causes a dismissal, which is no sign of hostility.
   const isRoutine = isExtensible && change.kind === 'dismiss' && formerKeys.length > 0;
@@ -129,7 +119,7 @@ function dismiss(document: RoomDocument, change: Dismissal, context: ChangeConte
     // The server must receive the new policy.
     signalingEnabled: true,
   };
-  return removeMembers(next, formerKeys, admitted);
+  return { ...removeMembers(next, formerKeys, admitted), coHosts };
 }
 
 function addSpare(document: RoomDocument, { spare }: ChangeOf<'addSpare'>): Partial<RoomDocument> {

@@ -33,9 +33,16 @@ import { isPollAcceptingAnswers } from '../document/poll.js';
 import { hasPrivilegedSpare, type RoomDocumentVersion } from '../document/signed.js';
 import { catchQuorateError } from '../done-callback.js';
 import { assertNoGroupWork, assertNothingRunning, requireGroup } from './activity-checks.js';
-import { admissionReducers, changeCoHosts, unlistIdleSpares } from './admission-changes.js';
+import { admissionReducers, unlistIdleSpares } from './admission-changes.js';
 import { changesAdmission } from './change-rules.js';
-import type { ChangeContext, ChangeOf, DocumentChange, DocumentChangeKind, Reducers } from './changes.js';
+import type {
+  ChangeContext,
+  ChangedFields,
+  ChangeOf,
+  DocumentChange,
+  DocumentChangeKind,
+  Reducers,
+} from './changes.js';
 import { groupReducers } from './group-changes.js';
 import { listSigners } from './permissions.js';
 import { getPollIfRunActive, pollReducers } from './poll-changes.js';
@@ -77,12 +84,11 @@ function computeNextVersion(change: DocumentChange, context: ChangeContext, nowM
   const { version, signer } = context;
   const { document } = version;
   if (document.ended) throw new QuorateError('ended', 'The room has been ended by its host.');
-  const fields = reduce(change.kind, change, context);
+  const { coHosts = version.coHostList.coHosts, ...fields } = reduce(change.kind, change, context);
   if (change.kind !== 'restoreActivity') assertNoRevivedRun(document, fields.runs ?? []);
   const { runs, poll } = { ...document, ...fields };
   if (isActivityTooLarge({ ...document, ...fields }))
     throw new QuorateError('too-large', 'The room document would be too large.');
-  const coHosts = changeCoHosts(change, context);
   if ([document.host, ...coHosts].some((node) => fields.removed?.includes(node)))
     throw new QuorateError(
       'not-allowed',
@@ -163,7 +169,6 @@ const reducers: Reducers = {
   showWord: ({ hiddenWords }, { word }) => ({ hiddenWords: hiddenWords.filter((each) => each !== word) }),
   rename: (document, { node, name }) => ({ names: renameTab(document, node, name) }),
   end: ({ runs }) => ({ ended: true, groupWork: null, runs: stopRuns(runs) }),
-  appoint: () => ({}),
   reaffirm: () => ({}),
   ...seatReducers,
   ...pollReducers,
@@ -175,7 +180,7 @@ function reduce<Kind extends DocumentChangeKind>(
   kind: Kind,
   change: ChangeOf<Kind>,
   context: ChangeContext,
-): Partial<RoomDocument> {
+): ChangedFields {
   return reducers[kind](context.version.document, change, context);
 }
 

@@ -188,11 +188,14 @@ export type ChangeContext = {
   readonly requester: NodeId;
 };
 
-/** For each kind of change, a function that returns the fields of the document that the change replaces. */
+/** The fields of the document that a change replaces, and the co-hosts if it changes them. */
+export type ChangedFields = Partial<RoomDocument> & { readonly coHosts?: readonly NodeId[] };
+
+/** For each kind of change, a function that applies it. */
 export type Reducers = {
   readonly [Kind in DocumentChangeKind]: (
     document: RoomDocument,
     change: ChangeOf<Kind>,
     context: ChangeContext,
-  ) => Partial<RoomDocument>;
+  ) => ChangedFields;
 };
