@@ -58,9 +58,9 @@ export class MessageRouter {
       scheduler,
     );
     controlPlane.messages.add((from, message) => this.#receive(from, message));
-    controlPlane.onLinkChange((peer, isUp, hasLeft) => this.#linkChanged(peer, isUp, hasLeft));
-    controlPlane.onRefused((by, refusal) => this.#receiveRefusal(by, refusal));
-    controlPlane.onBadMessage((member, { plane, code, message }) => {
+    controlPlane.linkChanges.add((peer, isUp, hasLeft) => this.#linkChanged(peer, isUp, hasLeft));
+    controlPlane.refusals.add((by, refusal) => this.#receiveRefusal(by, refusal));
+    controlPlane.badMessages.add((member, { plane, code, message }) => {
       console.warn(`Dropped an invalid message from ${member} (${plane}, ${code}): ${message}`);
       // Gossip and tunnels have their own limits for each neighbour.
       if (plane === 'control' && code === 'too-often')
@@ -84,7 +84,6 @@ export class MessageRouter {
     } else {
       groupSync.linkLost(peer);
       this.otherVersions.delete(peer);
-      this.#components.clocks.forget(peer);
       commands.pending.linkLost(peer);
       this.#components.proposals.linkLost(peer);
       this.#components.document.forget(peer);
@@ -142,13 +141,15 @@ export class MessageRouter {
 
   #receive(from: NodeId, message: ControlMessage): void {
     const { byzantine, trace, answers, antiEntropy, document, dataPlane, commands } = this.#components;
-    if (!this.#components.reachability.isInScope(from) && !typesAcrossGroups.has(message.type)) return;
+    const { reachability, presence, roster } = this.#components;
+    if (!reachability.isInScope(from) && !typesAcrossGroups.has(message.type)) return;
     if (document.isRemoved(from)) return;
     switch (message.type) {
       case 'hello':
         byzantine.linkUp(from);
-        this.#mergeState(from, message);
-        if (this.#components.reachability.isInAudience(from)) trace.greet(from);
+        presence.receiveDirect(from, message.tab, true);
+        if (message.document !== null) document.room.offer(from, message.document);
+        if (reachability.isInAudience(from)) trace.greet(from);
         this.#components.groupReports.greet(from);
         answers.sendPending();
         break;
@@ -173,18 +174,22 @@ export class MessageRouter {
       case 'requestRecords':
         return antiEntropy.sendRecords(
           from,
-          message.tabs.filter((id) => this.#components.presence.canShare(id)),
+          message.tabs.filter((id) => presence.canShare(id)),
         );
       case 'sync':
-        this.#mergeState(from, message);
+        // Across groups, a record is only needed for its name.
+        for (const signed of message.tabs)
+          if (reachability.isInScope(from) || roster.getSigned(signed.origin) === undefined)
+            antiEntropy.receiveRecord(from, signed);
+        if (message.document !== null) document.room.offer(from, message.document);
         if (message.wantsReply) antiEntropy.sendState(from, false, message.buckets);
         break;
       case 'document':
         // This arrived by room broadcast, so it need not be broadcast again.
-        if (this.#components.reachability.isKnown(from)) document.room.offer(from, message.document, false);
+        if (reachability.isKnown(from)) document.room.offer(from, message.document, false);
         break;
       case 'tab':
-        this.#components.presence.receiveDirect(from, message.tab);
+        presence.receiveDirect(from, message.tab);
         break;
       case 'requestSummaries':
         return trace.repeatSummary();
@@ -203,7 +208,7 @@ export class MessageRouter {
       case 'evidence':
         return trace.receiveEvents(from, message.events);
       case 'summary':
-        if (this.#components.reachability.isKnown(from)) trace.receiveSummary(from, message);
+        if (reachability.isKnown(from)) trace.receiveSummary(from, message);
         return;
     }
     this.#components.changed.emit();
@@ -214,19 +219,6 @@ export class MessageRouter {
     if (code !== 'wrong-version' || this.otherVersions.has(by)) return;
     this.otherVersions.add(by);
     this.#components.changed.emit();
-  }
-
-  /** Merges a neighbour's copy of the room document and of the tabs' records. */
-  #mergeState(from: NodeId, message: Extract<ControlMessage, { type: 'hello' | 'sync' }>): void {
-    const { document, reachability, presence, antiEntropy, roster } = this.#components;
-    if (message.type === 'hello') presence.receiveDirect(from, message.tab, true);
-    else
-      for (const signed of message.tabs) {
-        // Across groups, a record is only needed for its name.
-        const isIntroduction = roster.getSigned(signed.origin) === undefined;
-        if (reachability.isInScope(from) || isIntroduction) antiEntropy.receiveRecord(from, signed);
-      }
-    if (message.document !== null) document.room.offer(from, message.document);
   }
 
   #recordChanged(tab: TabRecord): void {

@@ -10,7 +10,6 @@ import { RoomDocuments, type Witnesses } from './state/index.js';
 import {
   AntiEntropy,
   ControlPlane,
-  PeerClocks,
   Proposals,
   RoomLinks,
   RoomQuotas,
@@ -43,24 +42,23 @@ export function createRoomComponents(options: RoomOptions) {
   const saver = new RoomSaver({ ...options, document, admitted, presence });
 
   // Communication with other tabs.
-  const controlPlane = new ControlPlane({ ...base, random, loadGossip: options.loadGossip });
+  const controlPlane = new ControlPlane({ ...base, presence, random, loadGossip: options.loadGossip });
   const services = { ...base, presence, controlPlane };
   const antiEntropy = new AntiEntropy(services);
   const trace = new TraceExchange({ ...services, room: code, verify, isHidden });
   const nodes = new NodeMonitor({ ...services, trace, page: options.page });
   const isOverdue = (node: NodeId): boolean => trace.isSummaryOverdue(node);
   const tunnels = new Tunnels({ ...services, createTunnelMesh, isOverdue });
-  const topology = new RoomTopology(self, code, controlPlane.overlay, maxFullMeshSize);
+  const topology = new RoomTopology({ ...services, code });
   const links = new RoomLinks({ ...services, isObserver: createNode === null, topology, tunnels });
   const groupSync = new GroupSync(services);
-  const clocks = new PeerClocks(scheduler);
-  const proposals = new Proposals({ ...services, groupSync, clocks, pingServer: options.pingServer });
+  const proposals = new Proposals({ ...services, groupSync, pingServer: options.pingServer });
   const groupReports = new GroupReports({ ...services, links, saver, groupSync, antiEntropy });
 
   // This tab's node, and the commands that act on nodes and polls.
   const transport = { trace, tunnels, links };
   const dataPlane = new DataPlane({ ...services, ...transport, createNode, saver, groupSync });
-  const commands = new RemoteCommands({ ...services, tunnels, links, groupSync, dataPlane, clocks });
+  const commands = new RemoteCommands({ ...services, tunnels, links, groupSync, dataPlane });
   const settings = dataPlane.nodeHandle?.settings ?? null;
   const byzantine = new ByzantineController({ ...services, settings, saver, commands });
   const facts = new GroupFacts({ ...services, saver });
@@ -75,9 +73,9 @@ export function createRoomComponents(options: RoomOptions) {
   roster.onForget((node) => trace.forget(node));
   admission.onChange(() => presence.forgetRevoked(admission.policy.removed));
   controlPlane.overlay.onRequestedPeersChange(() => links.updateSoon());
-  controlPlane.onTraceFrame((from, frame) => trace.receive(from, frame));
+  controlPlane.traceFrames.add((from, frame) => trace.receive(from, frame));
   controlPlane.dataFrames.add((from, frame, isBulk) => dataPlane.receive(from, frame, isBulk));
-  dataPlane.onChangeRequest((change, done) => commands.change(change, done));
+  dataPlane.requestChange = (change, done) => commands.change(change, done);
   commands.executeByzantine = (by, command, done) => byzantine.execute(by, command, done);
   commands.executeAnswer = (from, answer, done) => answers.receiveAnswer(from, answer, done);
   commands.recordOverrun = (reporter, overrun) => quotaReports.add(reporter, overrun);
@@ -91,7 +89,6 @@ export function createRoomComponents(options: RoomOptions) {
     ...transport,
     antiEntropy,
     groupSync,
-    clocks,
     proposals,
     groupReports,
     dataPlane,

@@ -8,7 +8,7 @@ import type {
   TunnelMeshFactory,
 } from '../net/index.js';
 import type { NodeHandle, NodeListener } from '../node/index.js';
-import type { Admission, StoredMembers, StoredTab } from './members/index.js';
+import type { Admission } from './members/index.js';
 import type { ChangeLoader, DoneCallback, RoomDocumentVersion, Signer } from './state/index.js';
 import type { PersistedRoomState } from './stored-state.js';
 import type { GossipLoader } from './transport/index.js';
@@ -47,7 +47,7 @@ export type SpareLaunch = {
 export type SpareLauncher = (launch: SpareLaunch) => () => void;
 
 /** The dependencies and initial state of a `Room`. */
-export type RoomOptions = Pick<PersistedRoomState, 'byzantine' | 'answers' | 'groups' | 'recovery'> & {
+export type RoomOptions = Omit<PersistedRoomState, 'version'> & {
   readonly self: NodeId;
   readonly code: string;
   /** Signs with this tab's key. Null if the page only observes. */
@@ -59,14 +59,12 @@ export type RoomOptions = Pick<PersistedRoomState, 'byzantine' | 'answers' | 'gr
   readonly launchSpare: SpareLauncher | null;
   readonly page: PageEnvironment;
   readonly admission: Admission;
-  readonly admitted: StoredMembers;
   readonly mesh: Mesh;
   readonly createTunnelMesh: TunnelMeshFactory;
   readonly loadGossip: GossipLoader;
   readonly loadChanges: ChangeLoader;
   /** The verified document version that this tab loaded from disk, if any. */
   readonly version: RoomDocumentVersion | null;
-  readonly tabs: readonly StoredTab[];
   /** A prefix of the host's id from the invite link, or null if this tab joined with the code alone. */
   readonly hostKey: string | null;
   /** Starts this tab's node worker. Null if the page only observes. */

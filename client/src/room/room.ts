@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/protocols/core';
 import type { Member } from '@quorate/runtime/wire';
-import { leftRoomCrashReason } from '../api/availability.js';
+import { getAvailability, leftRoomCrashReason } from '../api/availability.js';
 import type { NodeAvailability, RoomInfo } from '../api/types.js';
 import { Listeners } from '../net/index.js';
 import type { NodeHandle } from '../node/index.js';
@@ -126,7 +126,7 @@ export class Room {
   }
 
   #begin(): void {
-    const { presence } = this.#components;
+    const { presence, changed } = this.#components;
     const { mesh, page } = this.#options;
     presence.forgetRevoked(this.admission.policy.removed);
     // The tab may have closed before it could announce that it had answered.
@@ -134,7 +134,7 @@ export class Room {
     this.#followDocument();
     this.#followOwnTicket();
     mesh.on({ onChange: (peer) => this.reachability.followLink(peer) });
-    mesh.on({ onChange: () => this.#components.changed.emit(), onPath: () => presence.own.refresh() });
+    mesh.on({ onChange: () => changed.emit(), onPath: () => presence.own.refresh() });
     page.onVisibility(() => {
       presence.own.write({});
       // A phone that locks may not run another timer.
@@ -233,21 +233,13 @@ export class Room {
   }
 
   getAvailability(node: NodeId): NodeAvailability {
-    return this.presence.getAvailability(node);
+    const tab = this.presence.getTab(node);
+    return tab === undefined ? 'closed' : getAvailability(tab);
   }
 
   /** Returns whether a tab has pressed Leave, and has not come back. */
   hasLeft(node: NodeId): boolean {
     return this.#components.roster.get(node)?.left === true && !this.reachability.isPresent(node);
-  }
-
-  /** Returns whether a tab has asked its group to replace its nodes. */
-  isLeaving(node: NodeId): boolean {
-    return this.#components.roster.get(node)?.isLeaving === true;
-  }
-
-  setLeaving(isLeaving: boolean): void {
-    this.presence.own.write({ isLeaving });
   }
 
   isUp(node: NodeId): boolean {
@@ -276,11 +268,8 @@ export class Room {
   }
 
   setServer(state: RoomInfo['server']): void {
-    this.reachability.server = state;
-    if (state !== 'online') {
-      this.reachability.serverLost();
-      this.links.update();
-    }
+    this.reachability.setServer(state);
+    if (state !== 'online') this.links.update();
     this.presence.own.refresh();
     this.#components.changed.emit();
   }

@@ -167,7 +167,7 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
     if (!isNeeded()) return;
     const obstacle = findHandOverObstacle(readClusterStatus(room), room.info(), room.run?.faults ?? []);
     if (obstacle !== null) throw new QuorateError(obstacle, handOverErrorMessages[obstacle]);
-    room.setLeaving(true);
+    room.presence.own.write({ isLeaving: true });
     const subscriptions: (() => void)[] = [];
     await new Promise<void>((resolve, reject) => {
       subscriptions.push(
@@ -175,7 +175,7 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
         room.onStop(() => reject(new QuorateError('not-in-room', 'This tab has left the room.'))),
       );
       signal?.addEventListener('abort', () => {
-        room.setLeaving(false);
+        room.presence.own.write({ isLeaving: false });
         reject(signal.reason);
       });
     }).finally(() => {

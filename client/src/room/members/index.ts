@@ -10,7 +10,7 @@ export { chooseActingTabs } from './tabs/acting-tab.js';
 export { assignUniqueNames, checkDisplayName, normalizeNameForComparison } from './tabs/names.js';
 export type { OwnRecord } from './tabs/own-record.js';
 export { TabPresenceTracker } from './tabs/presence.js';
-export { maxFullMeshSize, minLinksPerTab, Reachability, unusedLinkLingerMs } from './tabs/reachability.js';
+export { minLinksPerTab, Reachability, unusedLinkLingerMs } from './tabs/reachability.js';
 export {
   findRoute,
   maxTabs,

@@ -7,7 +7,6 @@ export {
   maxRequestedRecords,
   type RejectionNotice,
 } from './control-plane/messages.js';
-export { type Deadline, PeerClocks } from './control-plane/peer-clocks.js';
 export { Proposals } from './control-plane/proposals.js';
 export {
   type ByzantineCommand,

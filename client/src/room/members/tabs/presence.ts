@@ -1,7 +1,5 @@
 import { KeyedTokenBuckets, type NodeId, nextCounterValue } from '@quorate/protocols/core';
-import { getAvailability } from '../../../api/availability.js';
 import type {
-  NodeAvailability,
   ProjectorOverlay,
   ProjectorPanel,
   ProjectorReplay,
@@ -103,11 +101,6 @@ export class TabPresenceTracker {
     const record = this.roster.get(node);
     if (record === undefined || this.#context.document.isRemoved(node)) return undefined;
     return this.#tabInfo(record, undefined, this.#context.mesh.links().get(node));
-  }
-
-  getAvailability(node: NodeId): NodeAvailability {
-    const tab = this.getTab(node);
-    return tab === undefined ? 'closed' : getAvailability(tab);
   }
 
   /**

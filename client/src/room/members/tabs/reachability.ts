@@ -45,6 +45,7 @@ export class Reachability {
   readonly visitors = new Map<NodeId, number>();
   /** The state of this tab's connection to the signaling server. */
   server: RoomInfo['server'] = 'online';
+  readonly maxFullMeshSize: number;
   readonly #context: ReachabilityDependencies;
   /**
    * The room's tabs in the order in which they joined. The order comes from the signaling server, because the
@@ -64,6 +65,7 @@ export class Reachability {
 
   constructor(context: ReachabilityDependencies) {
     this.#context = context;
+    this.maxFullMeshSize = context.maxFullMeshSize ?? maxFullMeshSize;
   }
 
   /** Stores the member list received from the signaling server. */
@@ -74,9 +76,10 @@ export class Reachability {
     this.members = members;
   }
 
-  /** Discards the server's member list after the connection to it is lost. */
-  serverLost(): void {
-    this.members = [];
+  /** Records the state of the connection to the server, and discards its member list if that is lost. */
+  setServer(state: RoomInfo['server']): void {
+    this.server = state;
+    if (state !== 'online') this.members = [];
   }
 
   /** True if the server lists a student whose record has not arrived yet. */
@@ -258,7 +261,7 @@ export class Reachability {
   /** True if the room is too large for a full mesh. */
   get isLargeRoom(): boolean {
     if (this.#context.document.group !== null) return false;
-    return this.tabCount > (this.#context.maxFullMeshSize ?? maxFullMeshSize);
+    return this.tabCount > this.maxFullMeshSize;
   }
 
   /** True if some present tab has no link to this one. */

@@ -54,9 +54,9 @@ export class ByzantineController {
   #followedRun: RunEntry | null = null;
 
   constructor(context: ByzantineDependencies) {
-    const { self, saver, changed } = context;
+    const { self } = context;
     this.#context = context;
-    this.#records = new ByzantineRecordStore(saver, changed);
+    this.#records = new ByzantineRecordStore(context);
     this.own = new OwnBehaviour(context, this.#records, this.#send);
     this.#unconfirmed = new Set(this.#records.all.flatMap(({ node }) => (node === self ? [] : node)));
   }

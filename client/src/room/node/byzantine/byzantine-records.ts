@@ -30,19 +30,18 @@ export const ByzantineRecordsSchema = v.pipe(
 export type ByzantineRecords = readonly ByzantineRecord[];
 
 export type ByzantineSaver = Saver<{ readonly byzantine: ByzantineRecords }>;
+type Dependencies = { readonly saver: ByzantineSaver; readonly changed: Listeners<[]> };
 
 /** Holds the Byzantine behaviour that this tab knows about, with one record for each node and run. */
 export class ByzantineRecordStore {
   all: ByzantineRecords;
-  readonly #saver: ByzantineSaver;
-  readonly #changed: Listeners<[]>;
+  readonly #context: Dependencies;
   /** The most recently saved records, as JSON. */
   #saved: string;
 
-  constructor(saver: ByzantineSaver, changed: Listeners<[]>) {
-    this.all = saver.stored.byzantine;
-    this.#saver = saver;
-    this.#changed = changed;
+  constructor(context: Dependencies) {
+    this.#context = context;
+    this.all = context.saver.stored.byzantine;
     this.#saved = JSON.stringify(this.all);
   }
 
@@ -67,10 +66,10 @@ export class ByzantineRecordStore {
 
   /** Emits a change, and writes the records to disk if they differ from those of the last call. */
   save(done: DoneCallback = createFailureLogger('Byzantine behaviour could not be saved to disk')): void {
-    this.#changed.emit();
+    this.#context.changed.emit();
     const text = JSON.stringify(this.all);
     if (text === this.#saved) return done(null);
     this.#saved = text;
-    this.#saver.save({ byzantine: this.all }, done);
+    this.#context.saver.save({ byzantine: this.all }, done);
   }
 }

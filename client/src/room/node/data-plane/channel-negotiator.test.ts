@@ -9,7 +9,6 @@ function pages() {
   const sentIds: number[] = [];
   const dropped: string[] = [];
   const timers: (() => void)[] = [];
-  const up = { a: false, b: false };
   let canHandOver = true;
   const page = (self: 'a' | 'b'): DataChannelNegotiator =>
     new DataChannelNegotiator(
@@ -29,7 +28,6 @@ function pages() {
         },
         nodeHandle: () =>
           stub<NodeHandle>({ attachChannel: () => canHandOver, dropChannel: () => dropped.push(self) }),
-        isUp: () => up[self],
         controlPlane: {
           send: (_, message) => {
             if (message.type === 'nodeChannel') sentIds.push(message.id);
@@ -40,7 +38,6 @@ function pages() {
     );
   const made = { a: page('a'), b: page('b') };
   const setPeerUp = (self: 'a' | 'b', isUp: boolean): void => {
-    up[self] = isUp;
     const peer = self === 'a' ? 'b' : 'a';
     if (isUp) made[self].peerUp(peer);
     else made[self].peerDown(peer);

@@ -19,18 +19,15 @@ export type NodeServices = RoomServices & {
   readonly nodeHandle: () => NodeHandle | null;
 };
 
-type Dependencies = NodeServices & {
-  /** Returns whether this tab's node may exchange messages with the peer's node. */
-  readonly isUp: (peer: NodeId) => boolean;
-};
-
 /**
  * Sets up direct data channels between the Web Workers that run two tabs' nodes. Both ends must use the same
  * channel id, so the tab with the smaller node id chooses it. Each page then opens its end and transfers it
  * to its worker, so that rendering cannot delay the frames. Until then, frames go through the pages.
  */
 export class DataChannelNegotiator {
-  readonly #context: Dependencies;
+  /** The peers with whose nodes this tab's node may exchange messages over a direct link. */
+  readonly peers = new Set<NodeId>();
+  readonly #context: NodeServices;
   readonly #channelIds = new Map<NodeId, number>();
   /**
    * The id of the data channel that this tab closed when its link to a peer fell back to the server relay, by
@@ -43,12 +40,13 @@ export class DataChannelNegotiator {
   readonly #settledIds = new Map<NodeId, number>();
   readonly #replacements = new Map<NodeId, number>();
 
-  constructor(context: Dependencies) {
+  constructor(context: NodeServices) {
     this.#context = context;
   }
 
   /** Opens a channel now that the two nodes may exchange messages. */
   peerUp(peer: NodeId): void {
+    this.peers.add(peer);
     const currentId = this.#channelIds.get(peer);
     if (!this.#isInitiator(peer)) {
       if (currentId !== undefined) this.#open(peer, currentId);
@@ -72,7 +70,7 @@ export class DataChannelNegotiator {
     const [id, count] = [this.#channelIds.get(peer), this.#replacements.get(peer) ?? 0];
     if (id === undefined || this.#settledIds.get(peer) !== id) return;
     this.#settledIds.delete(peer);
-    if (count >= maxReplacements || !this.#context.isUp(peer)) return;
+    if (count >= maxReplacements || !this.peers.has(peer)) return;
     this.#replacements.set(peer, count + 1);
     this.peerUp(peer);
   }
@@ -90,12 +88,13 @@ export class DataChannelNegotiator {
   /** Opens a backup of the current channel on a second connection, and asks the peer to open its end. */
   openBackup(peer: NodeId): void {
     const id = this.#channelIds.get(peer);
-    if (id === undefined || !this.#context.isUp(peer) || this.#backedUp.has(peer)) return;
+    if (id === undefined || !this.peers.has(peer) || this.#backedUp.has(peer)) return;
     this.#backedUp.add(peer);
     if (this.#open(peer, id + BACKUP_CHANNEL_OFFSET)) this.#sendId(peer, id + BACKUP_CHANNEL_OFFSET);
   }
 
   peerDown(peer: NodeId): void {
+    this.peers.delete(peer);
     this.#replacements.delete(peer);
     this.#backedUp.delete(peer);
     // The initiator remembers its last id, because the next one must be different.
@@ -108,11 +107,10 @@ export class DataChannelNegotiator {
    * is relayed, the workers' frames go through their pages instead.
    */
   onPathChanged(peer: NodeId, isRelayed: boolean): void {
-    const { nodeHandle, isUp } = this.#context;
     const [currentId, abandonedId] = [this.#channelIds.get(peer), this.#abandonedIds.get(peer)];
-    if (isRelayed) nodeHandle()?.dropChannel(peer);
+    if (isRelayed) this.#context.nodeHandle()?.dropChannel(peer);
     if (this.#isInitiator(peer)) {
-      if (!isRelayed && isUp(peer)) this.peerUp(peer);
+      if (!isRelayed && this.peers.has(peer)) this.peerUp(peer);
     } else if (isRelayed && currentId !== undefined) {
       this.#channelIds.delete(peer);
       this.#abandonedIds.set(peer, currentId);
@@ -128,7 +126,7 @@ export class DataChannelNegotiator {
    */
   receive(from: NodeId, id: number): void {
     if (id - BACKUP_CHANNEL_OFFSET === this.#channelIds.get(from)) return this.openBackup(from);
-    const isUp = this.#context.isUp(from);
+    const isUp = this.peers.has(from);
     if (this.#isInitiator(from)) {
       if (isUp && id === this.#channelIds.get(from)) this.peerUp(from);
     } else if (id >= firstChannelId && id < firstChannelId + channelIdCount) {

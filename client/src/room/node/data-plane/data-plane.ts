@@ -9,7 +9,6 @@ import { findManifest } from '@quorate/protocols/manifest';
 import type { BreakpointHit } from '@quorate/runtime';
 import { listIssuers } from '@quorate/runtime/wire';
 import { leftRoomCrashReason } from '../../../api/availability.js';
-import { Listeners } from '../../../net/index.js';
 import type { NodeHandle, NodeListener, NodeSettings } from '../../../node/index.js';
 import type { Admission } from '../../members/index.js';
 import type { TraceExchange } from '../../observation/index.js';
@@ -57,9 +56,8 @@ export type DataPlaneDependencies = RoomServices & {
  * frames over the room's links.
  */
 export class DataPlane {
-  readonly #changeRequested = new Listeners<[change: DocumentChange, done: DoneCallback]>();
-  /** Subscribes to the document changes that record breakpoint hits. The subscriber must call `done`. */
-  readonly onChangeRequest = this.#changeRequested.add;
+  /** Makes the changes that record breakpoint hits. It is set once the remote commands have been created. */
+  requestChange: ((change: DocumentChange, done: DoneCallback) => void) | null = null;
   readonly nodeHandle: NodeHandle | null;
   readonly peers: NodePeerTracker;
   readonly #context: DataPlaneDependencies;
@@ -137,7 +135,7 @@ export class DataPlane {
     if (this.nodeHandle === null || this.nodeHandle.alive) return;
     const { document, presence } = this.#context;
     this.nodeHandle.restart();
-    this.peers.restarted();
+    for (const peer of this.peers.channels.peers) this.peers.channels.restarted(peer);
     for (const [peer, { roundTripMs }] of this.#context.mesh.links())
       if (roundTripMs !== null) this.nodeHandle.reportRoundTrip(peer, roundTripMs);
     // Broadcast now, or a run that starts next would show this node as crashed.
@@ -167,7 +165,7 @@ export class DataPlane {
     // The report reaches only linked tabs, so a signer without a link needs a remote command.
     const needsCommand = by === self && signer !== undefined && !reachability.peers.has(signer);
     if (signer !== self && !needsCommand) return;
-    this.#changeRequested.emit({ kind: 'breakpointHit', run: id, breakpoint, node: by }, (error) => {
+    this.requestChange?.({ kind: 'breakpointHit', run: id, breakpoint, node: by }, (error) => {
       // Another node may have hit the breakpoint first, or it may have been removed or its run stopped.
       if (error === null || error.code === 'not-pending' || error.code === 'not-running') return;
       console.warn(`The breakpoint's hit was not recorded: ${error.message}`);

@@ -21,14 +21,12 @@ export class NodePeerTracker {
   readonly channels: DataChannelNegotiator;
   readonly #context: Dependencies;
   readonly #up = new Set<NodeId>();
-  /** The peers that are reachable over a direct link, as opposed to only through other tabs. */
-  readonly #upOnLink = new Set<NodeId>();
   /** Peers for which the node has requested a link and not yet received a result. */
   readonly #pendingLinks = new Set<NodeId>();
 
   constructor(context: Dependencies) {
     this.#context = context;
-    this.channels = new DataChannelNegotiator({ ...context, isUp: (peer) => this.#upOnLink.has(peer) });
+    this.channels = new DataChannelNegotiator(context);
   }
 
   /** Requests or releases a link to `peer` on behalf of `owner`, which names a run and protocol instance. */
@@ -54,10 +52,8 @@ export class NodePeerTracker {
       nodeHandle()?.settings.setPeerUp(peer, isUp);
     }
     const isUpOnLink = isUp && reachability.peers.has(peer);
-    if (isUpOnLink && !this.#upOnLink.has(peer)) {
-      this.#upOnLink.add(peer);
-      this.channels.peerUp(peer);
-    } else if (!isUpOnLink && this.#upOnLink.delete(peer)) {
+    if (isUpOnLink && !this.channels.peers.has(peer)) this.channels.peerUp(peer);
+    else if (!isUpOnLink && this.channels.peers.has(peer)) {
       this.channels.peerDown(peer);
       if (isUp) nodeHandle()?.dropChannel(peer);
     }
@@ -69,7 +65,7 @@ export class NodePeerTracker {
    * old page's tunnel was known to be dead. The node can then resend what it sent into that tunnel.
    */
   reportReload(peer: NodeId): void {
-    if (!this.#upOnLink.has(peer)) return;
+    if (!this.channels.peers.has(peer)) return;
     for (const isUp of [false, true]) this.#context.nodeHandle()?.settings.setPeerUp(peer, isUp);
     this.channels.restarted(peer);
   }
@@ -90,11 +86,6 @@ export class NodePeerTracker {
     if (!isUp && !this.#hasFailed(peer)) return;
     this.#pendingLinks.delete(peer);
     if (!isUp) this.#context.nodeHandle()?.linkFailed(peer);
-  }
-
-  /** Renegotiates channels after this tab's node has restarted in a new worker. */
-  restarted(): void {
-    for (const peer of this.#upOnLink) this.channels.restarted(peer);
   }
 
   #hasFailed(peer: NodeId): boolean {

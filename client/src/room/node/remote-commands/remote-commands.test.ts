@@ -92,7 +92,7 @@ function openTab(
       mesh: { links: () => new Map() },
       self,
       scheduler: new VirtualClock(),
-      clocks: new PeerClocks(new VirtualClock()),
+      controlPlane: { clocks: new PeerClocks(new VirtualClock()) },
       quotas: new RoomQuotas(new VirtualClock(), { version: null }),
       document,
       changed: new Listeners(),

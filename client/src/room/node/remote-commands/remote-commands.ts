@@ -28,18 +28,14 @@ import {
   type ByzantineCommand,
   type ControlMessage,
   canUseTunnel,
-  hasDeadline,
   isByzantineCommand,
   type NodeAction,
-  type PeerClocks,
   type RemoteCommand,
   type RoomLinks,
-  type RoomServices,
   type SpareCommand,
-  type Tunnels,
 } from '../../transport/index.js';
 import { type DataPlane, manualCrashReason } from '../data-plane/data-plane.js';
-import { PendingCommands } from './pending-commands.js';
+import { PendingCommands, type SenderDependencies } from './pending-commands.js';
 
 /** Maximum number of commands in progress per sending tab. */
 const maxInProgress = 64;
@@ -52,13 +48,7 @@ const replyRetryMs = 250;
 /** The remote command with which a student can do each of a lesson's tasks. */
 const taskCommands = { closeTab: 'crash', reopenTab: 'restart', becomeByzantine: null } as const;
 
-type Dependencies = RoomServices & {
-  readonly clocks: PeerClocks;
-  readonly tunnels: Tunnels;
-  readonly links: RoomLinks;
-  readonly groupSync: { sendDocument(peer: NodeId): void };
-  readonly dataPlane: DataPlane;
-};
+type Dependencies = SenderDependencies & { readonly links: RoomLinks; readonly dataPlane: DataPlane };
 
 type Handler<Command> = (from: NodeId, command: Command, done: DoneCallback) => void;
 type Received = Extract<ControlMessage, { type: 'command' | 'commandReply' | 'commandExpired' }>;
@@ -80,22 +70,13 @@ export class RemoteCommands {
     kind === 'claimSeat' || kind === 'answerClaim' ? createLoadingError() : null;
   readonly pending: PendingCommands;
   readonly #context: Dependencies;
-  /** Number of commands in progress, by sender. Senders with none have no entry. */
-  readonly #inProgress = new Map<NodeId, number>();
+  /** The sender of each command that is in progress. */
+  readonly #inProgress: NodeId[] = [];
   readonly #offers = new Map<NodeId, CodeOffer>();
 
   constructor(context: Dependencies) {
     this.#context = context;
-    this.pending = new PendingCommands(context.scheduler, (to, id, command, deadline) => {
-      // Send the document first. In a large room, broadcasts take other routes than commands and may arrive
-      // later.
-      const document = context.document.version?.signed ?? null;
-      if (context.document.group !== null && ['node', 'runSpares'].includes(command.type))
-        context.groupSync.sendDocument(to);
-      else context.tunnels.send(to, { type: 'sync', document, tabs: [], wantsReply: false });
-      const expiry = hasDeadline(command) && { deadline: context.clocks.convert(to, deadline) };
-      return context.tunnels.send(to, { type: 'command', id, command, ...expiry });
-    });
+    this.pending = new PendingCommands(context);
   }
 
   /**
@@ -140,12 +121,10 @@ export class RemoteCommands {
 
   /** Has a command executed by this tab or by another that is present. */
   send(to: NodeId, command: RemoteCommand, done: DoneCallback): void {
-    const { self, mesh, links, reachability } = this.#context;
+    const { self, links, reachability } = this.#context;
     if (to === self) return this.#execute(self, command, done);
     if (!reachability.isPresent(to)) return done(createAbsentError(to));
-    const transmit = (answered: DoneCallback): void =>
-      this.pending.send(to, command, answered, mesh.links().get(to)?.roundTripMs ?? 0);
-    links.withLink(to, transmit, done, canUseTunnel(command));
+    links.withLink(to, (answered) => this.pending.send(to, command, answered), done, canUseTunnel(command));
   }
 
   /** The latest program that each student's tab has submitted to this tab. Kept in memory only. */
@@ -178,13 +157,9 @@ export class RemoteCommands {
 
   /** Handles a command from a linked tab, or its reply to one of this tab's commands. */
   receive(from: NodeId, message: Received): void {
-    if (message.type === 'commandReply') return this.pending.onReply(from, message.id, message.error);
-    const { tunnels, scheduler, quotas, clocks } = this.#context;
-    if (message.type === 'commandExpired') {
-      clocks.record(from, message.nowMs);
-      return this.pending.onExpired(from, message.id);
-    }
-    if (message.deadline !== undefined && clocks.isExpired(message.deadline))
+    if (message.type !== 'command') return this.pending.receive(from, message);
+    const { tunnels, scheduler, quotas, controlPlane } = this.#context;
+    if (message.deadline !== undefined && controlPlane.clocks.isExpired(message.deadline))
       return void tunnels.send(from, { type: 'commandExpired', id: message.id, nowMs: scheduler.now() });
     const reply = (error: QuorateError | null): SendOutcome =>
       tunnels.send(from, {
@@ -194,23 +169,17 @@ export class RemoteCommands {
       });
     if (!quotas.admit(message.command.type === 'change' ? 'roomChanges' : 'commands', from))
       return void reply(createQuotaError());
-    if ((this.#inProgress.get(from) ?? 0) >= maxInProgress)
+    if (this.#inProgress.filter((sender) => sender === from).length >= maxInProgress)
       return void reply(new QuorateError('busy', 'This tab has too many commands in progress. Try again.'));
-    this.#adjustInProgress(from, 1);
+    this.#inProgress.push(from);
     // Some commands have no timeout at their sender, so the reply is retried until the link accepts it or goes down.
     const onExecuted: DoneCallback = (error) => {
       if (reply(error) === 'overflow') scheduler.after(replyRetryMs, () => onExecuted(error));
-      else this.#adjustInProgress(from, -1);
+      else this.#inProgress.splice(this.#inProgress.indexOf(from), 1);
     };
     // The version that grants the permission or starts the run may have just arrived and still be being
     // verified.
     this.#context.document.whenSettled(() => this.#execute(from, message.command, onExecuted));
-  }
-
-  #adjustInProgress(sender: NodeId, delta: number): void {
-    const count = (this.#inProgress.get(sender) ?? 0) + delta;
-    if (count === 0) this.#inProgress.delete(sender);
-    else this.#inProgress.set(sender, count);
   }
 
   #execute(from: NodeId, command: RemoteCommand, done: DoneCallback): void {

@@ -23,7 +23,6 @@ function tab(name: string, stamp: number): SignedBroadcast {
   return signBroadcast(testRoomCode, record.publicKey, { type: 'tab', tab: record }, { origin: record.id });
 }
 
-const broadcaster = { onSignedRecord: () => () => undefined };
 const host = createSigner();
 const first = openTestRoom(host);
 const second = signChange(first, host, { kind: 'speed', speed: 0.5 });
@@ -46,7 +45,6 @@ function pair(
         presence: { sharedRecords: () => [...roster.values()] },
         roster: { getSigned: (id) => ({ signed: roster.get(id) ?? expect.unreachable(), isVerified: true }) },
         controlPlane: {
-          broadcaster,
           send: (to, message) => {
             sent.push(message.type);
             sides[Number(to)]?.take(`${side}`, message);
@@ -108,7 +106,6 @@ test('a tab sends its state hash to each neighbour in turn, and sends nothing if
       reachability: { peers, isLargeRoom: false },
       presence: { sharedRecords: () => [] },
       controlPlane: {
-        broadcaster,
         send: (to) => {
           asked.push(to);
           return 'sent';

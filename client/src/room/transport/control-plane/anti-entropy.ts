@@ -15,9 +15,6 @@ export class AntiEntropy {
 
   constructor(context: RoomServices) {
     this.#context = context;
-    context.controlPlane.broadcaster.onSignedRecord((record, signed) =>
-      context.presence.receiveVerified(record, signed),
-    );
   }
 
   sendDigest(): void {

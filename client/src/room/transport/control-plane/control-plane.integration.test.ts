@@ -74,9 +74,9 @@ function createPlane(self = own, peer = other, isPartial = true) {
     }),
   );
   controlPlane.messages.add((_from, message) => received.push(message));
-  controlPlane.onTraceFrame((_from, frame) => traces.push(frame));
-  controlPlane.onBadMessage((_from, refusal) => bad.push(refusal));
-  controlPlane.onRefused((_by, refusal) => refused.push(refusal));
+  controlPlane.traceFrames.add((_from, frame) => traces.push(frame));
+  controlPlane.badMessages.add((_from, refusal) => bad.push(refusal));
+  controlPlane.refusals.add((_by, refusal) => refused.push(refusal));
   const receive = (lane: FrameLane, frame: Uint8Array): void =>
     listener.onFrame?.(peer, lane, new Uint8Array(frame));
   return {

@@ -14,6 +14,7 @@ import {
   type RoomBroadcast,
   readRejectionNotice,
 } from './messages.js';
+import { PeerClocks } from './peer-clocks.js';
 import { RoomBroadcaster } from './room-broadcaster.js';
 import { type OverlayDependencies, RoomGossipOverlay } from './room-overlay.js';
 import type { RoomQuotas } from './room-quotas.js';
@@ -37,7 +38,7 @@ export type RoomServices = TabServices & {
   readonly controlPlane: ControlPlane;
 };
 
-type Dependencies = OverlayDependencies & { readonly quotas: RoomQuotas };
+type Dependencies = OverlayDependencies & Omit<RoomServices, 'controlPlane'>;
 
 /**
  * Sends and receives a tab's messages over its links to other tabs. It carries both the room's control
@@ -48,16 +49,13 @@ export class ControlPlane {
   readonly messages = new Listeners<[from: NodeId, message: ControlMessage]>();
   /** Emits the nodes' frames from links and tunnels. */
   readonly dataFrames = new Listeners<[from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean]>();
-  readonly #traceReceived = new Listeners<[from: NodeId, frame: Uint8Array<ArrayBuffer>]>();
-  readonly #linkChanged = new Listeners<[peer: NodeId, isUp: boolean, hasLeft: boolean]>();
-  readonly #messageDropped = new Listeners<[from: NodeId, refusal: RejectionNotice]>();
-  readonly #refusalReceived = new Listeners<[by: NodeId, refusal: RejectionNotice]>();
-  readonly onTraceFrame = this.#traceReceived.add;
-  readonly onLinkChange = this.#linkChanged.add;
-  /** Subscribes to the messages that this tab drops and notifies the sender of. Rate-limited per peer. */
-  readonly onBadMessage = this.#messageDropped.add;
-  /** Subscribes to peers' reports that they dropped a message from this tab. Rate-limited per peer. */
-  readonly onRefused = this.#refusalReceived.add;
+  readonly traceFrames = new Listeners<[from: NodeId, frame: Uint8Array<ArrayBuffer>]>();
+  readonly linkChanges = new Listeners<[peer: NodeId, isUp: boolean, hasLeft: boolean]>();
+  /** Emits the messages that this tab drops and notifies the sender of. Rate-limited per peer. */
+  readonly badMessages = new Listeners<[from: NodeId, refusal: RejectionNotice]>();
+  /** Emits peers' reports that they dropped a message from this tab. Rate-limited per peer. */
+  readonly refusals = new Listeners<[by: NodeId, refusal: RejectionNotice]>();
+  readonly clocks: PeerClocks;
   readonly overlay: RoomGossipOverlay;
   readonly broadcaster: RoomBroadcaster;
   readonly #context: Dependencies;
@@ -67,20 +65,20 @@ export class ControlPlane {
   constructor(context: Dependencies) {
     const { mesh, reachability } = context;
     this.#context = context;
+    this.clocks = new PeerClocks(context.scheduler);
     this.overlay = new RoomGossipOverlay(context, (to, message) =>
       this.send(to, { type: 'overlay', message }),
     );
     this.broadcaster = new RoomBroadcaster({
       ...context,
       overlay: this.overlay,
-      sendToPeers: (message, type) => this.#sendToPeers(message, type),
       onInvalid: (from, error) => this.refuseInvalid(from, error),
       onBroadcast: (origin, update) => this.messages.emit(origin, update),
     });
     mesh.on({
       onUp: (peer) => {
         reachability.peers.add(peer);
-        this.#linkChanged.emit(peer, true, false);
+        this.linkChanges.emit(peer, true, false);
         if (!this.#isInGossip(peer)) return;
         // Now that it is linked, the peer will ignore the gossiped copies of these.
         for (const { body: payload } of this.overlay.queued) this.send(peer, { type: 'broadcast', payload });
@@ -89,8 +87,9 @@ export class ControlPlane {
       onDown: (peer, reason) => {
         reachability.recordLinkDown(peer, reason);
         reachability.peers.delete(peer);
+        this.clocks.forget(peer);
         this.overlay.peer(peer, false);
-        this.#linkChanged.emit(peer, false, reason === 'left');
+        this.linkChanges.emit(peer, false, reason === 'left');
       },
       onFrame: (peer, lane, frame) => this.#onFrame(peer, lane, frame),
       // The mesh has already notified the peer.
@@ -125,12 +124,12 @@ export class ControlPlane {
 
   #report(peer: NodeId, refusal: RejectionNotice): boolean {
     if (!this.#refusing.tryConsume(peer, this.#context.scheduler.now())) return false;
-    this.#messageDropped.emit(peer, refusal);
+    this.badMessages.emit(peer, refusal);
     return true;
   }
 
   #onRefusal(by: NodeId, refusal: RejectionNotice): void {
-    if (this.#refused.tryConsume(by, this.#context.scheduler.now())) this.#refusalReceived.emit(by, refusal);
+    if (this.#refused.tryConsume(by, this.#context.scheduler.now())) this.refusals.emit(by, refusal);
   }
 
   /** Sends a message to a linked tab. It is dropped if there is no link. */
@@ -142,15 +141,6 @@ export class ControlPlane {
   /** Broadcasts a message to every other tab in the room. Returns false if it is too large. */
   broadcast(message: RoomBroadcast): boolean {
     return this.broadcaster.broadcast(message);
-  }
-
-  #sendToPeers(message: ControlMessage, type: RoomBroadcast['type']): void {
-    const frame = encodeControlMessage(message);
-    const { reachability, document, mesh } = this.#context;
-    // Other groups and removed tabs receive only the room document.
-    for (const peer of reachability.peers)
-      if (type === 'document' || (!document.isRemoved(peer) && reachability.isInAudience(peer)))
-        mesh.send(peer, 'control', frame);
   }
 
   /**
@@ -171,7 +161,7 @@ export class ControlPlane {
     if (lane === 'protocol') this.dataFrames.emit(peer, frame, false);
     else if (lane === 'control') this.#decode(peer, frame);
     else if (frame[0] === dataFrameTag) this.dataFrames.emit(peer, frame.slice(1), true);
-    else this.#traceReceived.emit(peer, frame.slice(1));
+    else this.traceFrames.emit(peer, frame.slice(1));
   }
 
   #decode(peer: NodeId, encoded: Uint8Array): void {

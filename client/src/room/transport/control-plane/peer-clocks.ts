@@ -6,7 +6,7 @@ import { maxTabs } from '../../members/index.js';
 const toleranceMs = 500;
 
 /** When a request expires on a monotonic clock, and the longest time that its sender waits. */
-export type Deadline = { readonly atMs: number; readonly timeoutMs: number };
+type Deadline = { readonly atMs: number; readonly timeoutMs: number };
 
 /**
  * Expresses deadlines in other tabs' monotonic clocks, so that a receiver can ignore a request whose sender has given up.

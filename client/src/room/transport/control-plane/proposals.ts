@@ -14,7 +14,6 @@ import {
 } from '../../state/index.js';
 import type { RoomServices } from './control-plane.js';
 import type { ControlMessage } from './messages.js';
-import type { PeerClocks } from './peer-clocks.js';
 
 const checkEveryMs = 250;
 /** Number of witnesses that are asked at once, and the number that are asked if those have not accepted. */
@@ -37,7 +36,6 @@ type Pending = {
 };
 
 export type ProposalsDependencies = RoomServices & {
-  readonly clocks: PeerClocks;
   readonly pingServer: (onReply: () => void) => void;
   readonly groupSync: { sendDocument(peer: NodeId): void };
 };
@@ -110,7 +108,7 @@ export class Proposals implements Witnesses {
   }
 
   receiveReply(from: NodeId, { id, verdict, nowMs }: Message<'proposalReply'>): void {
-    this.#context.clocks.record(from, nowMs);
+    this.#context.controlPlane.clocks.record(from, nowMs);
     const pending = this.#pending.get(id);
     if (!pending?.awaited.has(from)) return;
     if (verdict === 'accepted') return pending.finish('accepted');
@@ -139,7 +137,7 @@ export class Proposals implements Witnesses {
     const current = replica?.version;
     if (replica === null || (current?.signed && hashText(current.digest) !== base)) return reply('differs');
     if (content.signed === null) return reply('accepted');
-    if (this.#context.clocks.isExpired(deadline)) return reply('expired');
+    if (this.#context.controlPlane.clocks.isExpired(deadline)) return reply('expired');
     if (content.key === null) room.offer(from, content.signed, false);
     else group?.offer(from, content.signed, false);
     const { body } = content.signed;
@@ -160,11 +158,12 @@ export class Proposals implements Witnesses {
 
   #ask(id: number, { proposal, awaited }: Pending, witness: NodeId): void {
     const { key, base, signed, deadlineMs } = proposal;
-    const outcome = this.#context.controlPlane.send(witness, {
+    const { controlPlane } = this.#context;
+    const outcome = controlPlane.send(witness, {
       type: 'proposal',
       id,
       base: hashText(base),
-      deadline: this.#context.clocks.convert(witness, { atMs: deadlineMs, timeoutMs: proposalTimeoutMs }),
+      deadline: controlPlane.clocks.convert(witness, { atMs: deadlineMs, timeoutMs: proposalTimeoutMs }),
       content:
         key === null ? { key, signed: signed && 'coHostList' in signed ? signed : null } : { key, signed },
     });

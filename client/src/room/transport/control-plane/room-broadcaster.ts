@@ -1,7 +1,7 @@
 import { evictOldest, KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
 import type { PlumtreeGossipMessage } from '@quorate/protocols/gossip';
 import { deflate, inflate, readInflatedLength, traceCompressionDictionary } from '@quorate/runtime/wire';
-import { FairTaskQueue, Listeners, RelayVerifier, type Verdict } from '../../../net/index.js';
+import { FairTaskQueue, RelayVerifier, type Verdict } from '../../../net/index.js';
 import {
   type BroadcastPosition,
   encodeBroadcastStatement,
@@ -10,6 +10,7 @@ import {
   maxBroadcastBytes,
   maxTabs,
   type SignedBroadcast,
+  type TabPresenceTracker,
   type TabRecord,
   type TabServices,
   toGossip,
@@ -54,9 +55,8 @@ const neighbourLimits = {
 
 type Dependencies = TabServices & {
   readonly quotas: RoomQuotas;
+  readonly presence: TabPresenceTracker;
   readonly overlay: RoomGossipOverlay;
-  /** Sends a message to every linked tab that may receive this type of broadcast. */
-  readonly sendToPeers: (message: ControlMessage, type: RoomBroadcast['type']) => void;
   readonly onBroadcast: (origin: NodeId, update: RoomBroadcast) => void;
   /** Called when a message that a neighbour sent or relayed is dropped. */
   readonly onInvalid: (from: NodeId, error: unknown) => void;
@@ -69,9 +69,6 @@ type Dependencies = TabServices & {
  */
 export class RoomBroadcaster {
   readonly verifier: BroadcastVerifier;
-  readonly #recordSigned = new Listeners<[record: TabRecord, signed: SignedBroadcast]>();
-  /** Subscribes to the records that this tab has signed, or has received by gossip and verified. */
-  readonly onSignedRecord = this.#recordSigned.add;
   readonly #context: Dependencies;
   readonly #signing = new FairTaskQueue(maxUnsignedBroadcasts);
   /** The latest verified broadcast on each topic. */
@@ -94,17 +91,17 @@ export class RoomBroadcaster {
       console.warn(`A room broadcast of ${body.length} bytes is too large to send.`);
       return false;
     }
-    const { sendToPeers, reachability, overlay } = this.#context;
-    sendToPeers({ type: 'broadcast', payload: body }, update.type);
+    const { presence, reachability, overlay } = this.#context;
+    this.#sendToPeers({ type: 'broadcast', payload: body }, update.type);
     // Without any link, the overlay queues the broadcast for the first neighbour.
     const needsGossip = (): boolean => reachability.peers.size === 0 || reachability.isPartial;
     if (update.type === 'tab') {
       this.#stamp = update.tab.stamp;
       this.#sign(body, (signed) => {
-        this.#recordSigned.emit(update.tab, signed);
+        presence.receiveVerified(update.tab, signed);
         if (needsGossip()) overlay.broadcast(signed);
         // Even in a full mesh, the neighbours must be able to pass the record on after this tab has closed.
-        else sendToPeers({ type: 'sync', document: null, tabs: [signed], wantsReply: false }, 'tab');
+        else this.#sendToPeers({ type: 'sync', document: null, tabs: [signed], wantsReply: false }, 'tab');
       });
     } else if (needsGossip()) this.#sign(body, (signed) => overlay.broadcast(signed));
     return true;
@@ -143,6 +140,15 @@ export class RoomBroadcaster {
     } catch (error) {
       this.#context.onInvalid(from, error);
     }
+  }
+
+  #sendToPeers(message: ControlMessage, type: RoomBroadcast['type']): void {
+    const frame = encodeControlMessage(message);
+    const { reachability, document, mesh } = this.#context;
+    // Other groups and removed tabs receive only the room document.
+    for (const peer of reachability.peers)
+      if (type === 'document' || (!document.isRemoved(peer) && reachability.isInAudience(peer)))
+        mesh.send(peer, 'control', frame);
   }
 
   #sign(body: Uint8Array<ArrayBuffer>, done: (signed: SignedBroadcast) => void): void {
@@ -197,8 +203,8 @@ export class RoomBroadcaster {
   }
 
   #deliver(signed: SignedBroadcast, update: RoomBroadcast): void {
-    const { reachability, onBroadcast } = this.#context;
-    if (update.type === 'tab') this.#recordSigned.emit(update.tab, signed);
+    const { presence, reachability, onBroadcast } = this.#context;
+    if (update.type === 'tab') presence.receiveVerified(update.tab, signed);
     // A linked origin has also sent the broadcast directly.
     else if (reachability.isPartial && !reachability.peers.has(signed.origin))
       onBroadcast(signed.origin, update);

@@ -80,7 +80,7 @@ function createRoom(fullMax = maxFullMeshSize) {
         ...base,
         reachability,
         isObserver: false,
-        topology: new RoomTopology(id, 'room', plane.overlay, fullMax),
+        topology: new RoomTopology(stub({ self: id, code: 'room', reachability, controlPlane: plane })),
         tunnels: {
           want: () => undefined,
           release: () => undefined,
@@ -92,9 +92,9 @@ function createRoom(fullMax = maxFullMeshSize) {
     plane.messages.add(
       (_from, message) => message.type === 'summary' && received.push(...readProbe(message)),
     );
-    plane.onLinkChange(() => links.update());
-    plane.onBadMessage((from, { code, message }) => page.log.push(`bad ${from} ${code} ${message}`));
-    plane.onRefused((by, { code }) => page.log.push(`refused ${by} ${code}`));
+    plane.linkChanges.add(() => links.update());
+    plane.badMessages.add((from, { code, message }) => page.log.push(`bad ${from} ${code} ${message}`));
+    plane.refusals.add((by, { code }) => page.log.push(`refused ${by} ${code}`));
     plane.overlay.onRequestedPeersChange(() => world.clock.soon(() => links.update()));
     const tab = { id, page, plane, reachability, links, received };
     tabs.set(id, tab);
@@ -117,7 +117,7 @@ function createRoom(fullMax = maxFullMeshSize) {
   };
   const loseServer = (): void => {
     for (const { reachability, links } of present()) {
-      reachability.serverLost();
+      reachability.setServer('offline');
       links.update();
     }
   };

@@ -58,7 +58,7 @@ function roomLinks() {
       reachability,
       isObserver: false,
       scheduler: clock,
-      topology: new RoomTopology(self, 'room', overlay),
+      topology: new RoomTopology(stub({ self, code: 'room', reachability, controlPlane: { overlay } })),
       tunnels: { ...requests, peers: openTunnels, hasFailed: (peer) => failedTunnels.has(peer) },
     }),
   );
@@ -99,7 +99,7 @@ describe('presence', () => {
     setMembers([member(id(1)), member(id(2))]);
     expect([reachability.isPresent(id(1)), reachability.isPresent(id(3))]).toEqual([true, false]);
     expect(of('room')).toEqual([id(1), id(2)]);
-    reachability.serverLost();
+    reachability.setServer('offline');
     links.update();
     expect(reachability.isPresent(id(1))).toBe(false);
     expect(of('room')).toEqual([]);

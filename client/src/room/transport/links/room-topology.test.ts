@@ -2,6 +2,7 @@ import type { NodeId } from '@quorate/protocols/core';
 import { describe, expect, test } from 'vitest';
 import { stub } from '../../../../testing/room/stub.js';
 import { maxFullMeshSize, minLinksPerTab } from '../../members/tabs/reachability.js';
+import type { RoomGossipOverlay } from '../control-plane/room-overlay.js';
 import { ExtraLinkSelector, RoomTopology } from './room-topology.js';
 
 const tabsOf = (count: number): NodeId[] =>
@@ -10,12 +11,23 @@ const tabsOf = (count: number): NodeId[] =>
 /** Returns the chosen neighbours when every present tab is reachable. */
 const neighboursOf = (links: RoomTopology, tabs: readonly NodeId[]) => links.neighbours(tabs, new Set(tabs));
 
+function createTopology(
+  self: NodeId,
+  code: string,
+  overlay: Partial<RoomGossipOverlay>,
+  maxSize = maxFullMeshSize,
+) {
+  return new RoomTopology(
+    stub({ self, code, controlPlane: { overlay }, reachability: { maxFullMeshSize: maxSize } }),
+  );
+}
+
 function linksOf(requestedPeers: readonly NodeId[] = [], isAlone = false) {
   const lookedFor: NodeId[] = [];
   const lookFor = (peer: NodeId) => lookedFor.push(peer);
   const overlay = { requestedPeers: new Set(requestedPeers), isAlone, lookFor, invite: () => undefined };
   const [self = ''] = tabsOf(1);
-  return { self, overlay, lookedFor, links: new RoomTopology(self, 'maple-otter-42', overlay) };
+  return { self, overlay, lookedFor, links: createTopology(self, 'maple-otter-42', overlay) };
 }
 
 describe('RoomTopology', () => {
@@ -28,7 +40,7 @@ describe('RoomTopology', () => {
 
   test('honours a configured maximum size for the full mesh that is below the default', () => {
     const { self, overlay } = linksOf(tabsOf(2).slice(1));
-    const links = new RoomTopology(self, 'room', overlay, 4);
+    const links = createTopology(self, 'room', overlay, 4);
     const sizes = [4, 5, 4, 3].map((count) => neighboursOf(links, tabsOf(count)).size);
     expect(sizes).toEqual([3, 1, 1, 2]);
   });
@@ -43,7 +55,7 @@ describe('RoomTopology', () => {
         invite: () => undefined,
         lookFor: () => undefined,
       };
-      const contacts = neighboursOf(new RoomTopology(self, 'room', overlay), tabs);
+      const contacts = neighboursOf(createTopology(self, 'room', overlay), tabs);
       expect(contacts.size).toBe(2);
       expect(contacts.has(self)).toBe(false);
       for (const contact of contacts) asked.set(contact, (asked.get(contact) ?? 0) + 1);

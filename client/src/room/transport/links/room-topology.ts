@@ -1,7 +1,7 @@
 import { compareIds, type NodeId } from '@quorate/protocols/core';
-import { maxFullMeshSize, minLinksPerTab, type TabServices } from '../../members/index.js';
+import { minLinksPerTab, type TabServices } from '../../members/index.js';
 import { hashText } from '../../state/index.js';
-import type { RoomGossipOverlay } from '../control-plane/room-overlay.js';
+import type { RoomServices } from '../control-plane/control-plane.js';
 
 /**
  * A room switches from gossip back to a full mesh only when it shrinks to this fraction of the maximum mesh
@@ -15,8 +15,8 @@ const extraLinkGraceMsPerTab = 1_000;
 /** How long a tab must have enough other links before it releases its extra ones, in real ms. */
 const releaseExtraLinksAfterMs = 30_000;
 
-/** The part of the HyParView overlay that determines which links a tab needs. */
-type GossipOverlayView = Pick<RoomGossipOverlay, 'requestedPeers' | 'isAlone' | 'lookFor' | 'invite'>;
+/** The room's `code` seeds the order of the ring. */
+type Dependencies = RoomServices & { readonly code: string };
 
 /**
  * Chooses which tabs this tab connects to, so that broadcasts reach the whole room. A small room is a full
@@ -24,19 +24,13 @@ type GossipOverlayView = Pick<RoomGossipOverlay, 'requestedPeers' | 'isAlone' | 
  * bootstrap peers: the tabs next to it in a ring of all tabs.
  */
 export class RoomTopology {
-  readonly #self: NodeId;
-  readonly #seed: string;
-  readonly #overlay: GossipOverlayView;
-  readonly #maxFullSize: number;
+  readonly #context: Dependencies;
   #isFull = true;
   /** The unreachable bootstrap peers that the gossip overlay has already been asked to search for. */
   #searchedContacts: ReadonlySet<NodeId> = new Set();
 
-  constructor(self: NodeId, seed: string, overlay: GossipOverlayView, maxFullSize = maxFullMeshSize) {
-    this.#maxFullSize = maxFullSize;
-    this.#self = self;
-    this.#seed = seed;
-    this.#overlay = overlay;
+  constructor(context: Dependencies) {
+    this.#context = context;
   }
 
   /**
@@ -44,23 +38,25 @@ export class RoomTopology {
    * lists the tabs that are reachable over links.
    */
   neighbours(present: Iterable<NodeId>, joined: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
-    const tabs = new Set(present).add(this.#self);
-    this.#isFull = tabs.size <= this.#maxFullSize * (this.#isFull ? 1 : fullMeshHysteresis);
-    const chosen = new Set(this.#isFull ? tabs : this.#overlay.requestedPeers);
+    const { self, reachability, controlPlane } = this.#context;
+    const { overlay } = controlPlane;
+    const tabs = new Set(present).add(self);
+    this.#isFull = tabs.size <= reachability.maxFullMeshSize * (this.#isFull ? 1 : fullMeshHysteresis);
+    const chosen = new Set(this.#isFull ? tabs : overlay.requestedPeers);
     // Finding the contacts sorts the whole room, so skip it when there is nothing to search for.
-    const isConnected =
-      !this.#overlay.isAlone && [...tabs].every((tab) => tab === this.#self || joined.has(tab));
+    const isConnected = !overlay.isAlone && [...tabs].every((tab) => tab === self || joined.has(tab));
     const contacts = this.#isFull || isConnected ? [] : this.#contacts([...tabs]);
-    if (this.#overlay.isAlone) for (const contact of contacts) chosen.add(contact);
+    if (overlay.isAlone) for (const contact of contacts) chosen.add(contact);
     else this.#lookFor(contacts.filter((contact) => !joined.has(contact)));
-    chosen.delete(this.#self);
+    chosen.delete(self);
     return chosen;
   }
 
   /** Joins the separate overlays of the groups into one. Each tab takes its successor in the ring as a neighbour. */
   reunite(present: Iterable<NodeId>): void {
-    const [successor = this.#self] = this.#contacts([...new Set(present).add(this.#self)]);
-    if (successor !== this.#self) this.#overlay.invite(successor);
+    const { self, controlPlane } = this.#context;
+    const [successor = self] = this.#contacts([...new Set(present).add(self)]);
+    if (successor !== self) controlPlane.overlay.invite(successor);
   }
 
   /**
@@ -70,20 +66,17 @@ export class RoomTopology {
   #lookFor(unreachable: readonly NodeId[]): void {
     const before = this.#searchedContacts;
     this.#searchedContacts = new Set(unreachable);
-    for (const contact of unreachable) if (!before.has(contact)) this.#overlay.lookFor(contact);
+    for (const contact of unreachable)
+      if (!before.has(contact)) this.#context.controlPlane.overlay.lookFor(contact);
   }
 
   #contacts(tabs: readonly NodeId[]): NodeId[] {
-    const order = shuffleBySeed(tabs, this.#seed);
-    const at = order.indexOf(this.#self);
-    return [1, order.length - 1].flatMap((step) => order[(at + step) % order.length] ?? []);
+    const { self, code } = this.#context;
+    const ring = tabs.map((id) => ({ id, place: hashText(`${code}/${id}`) }));
+    ring.sort((a, b) => a.place - b.place || compareIds(a.id, b.id));
+    const at = ring.findIndex(({ id }) => id === self);
+    return [1, ring.length - 1].flatMap((step) => ring[(at + step) % ring.length]?.id ?? []);
   }
-}
-
-function shuffleBySeed(tabs: readonly NodeId[], seed: string): NodeId[] {
-  const places = tabs.map((id) => ({ id, place: hashText(`${seed}/${id}`) }));
-  places.sort((a, b) => a.place - b.place || compareIds(a.id, b.id));
-  return places.map(({ id }) => id);
 }
 
 /**

@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { stub } from '../../../../testing/room/stub.js';
+import type { LinkInfo } from '../../../net/index.js';
 import { TunnelRouter } from './tunnel-router.js';
 
 const packet = new Uint8Array(16 * 1024);
@@ -12,15 +13,18 @@ function createRouter(isLargeRoom = true) {
       self: 'self',
       scheduler: { now: () => 0 },
       controlPlane: { send, refuse },
-      neighbours: () => new Set(['a', 'b']),
+      mesh: {
+        on: () => () => undefined,
+        links: () => new Map(['a', 'b'].map((id) => [id, stub<LinkInfo>({ state: 'direct' })])),
+      },
       document: { isRemoved: () => false },
       roster: {
         linksOf: (node) => (node === 'z' ? ['a', 'asleep', 'b'] : []),
       },
       reachability: { peers: new Set(), isPresent: () => true, isLargeRoom, isPartial: false },
-      onPacket,
     }),
   );
+  router.onPacket = onPacket;
   const receive = (from: string, ...route: string[]) =>
     router.receive(from, { type: 'tunnel', route, packet });
   return { router, receive, send, refuse, onPacket };

@@ -1,4 +1,5 @@
 import { evictOldest, KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
+import { isWorkingLinkState } from '../../../api/availability.js';
 import { findRoute, maxTabs } from '../../members/index.js';
 import type { RoomServices } from '../control-plane/control-plane.js';
 import { type ControlMessage, maxRouteLength } from '../control-plane/messages.js';
@@ -13,22 +14,17 @@ const scaleLimits = (share: number) => ({
 
 type RoutedPacket = Extract<ControlMessage, { type: 'tunnel' }>;
 
-export type TunnelRouterDependencies = RoomServices & {
-  /** Returns the linked tabs that are responding. */
-  readonly neighbours: () => ReadonlySet<NodeId>;
-  /**
-   * Called for a packet that is addressed to this tab. Any tab can claim to be `from`, so replies take the
-   * packet's route only after `onAuthentic` is called.
-   */
-  readonly onPacket: (from: NodeId, packet: Uint8Array, onAuthentic: () => void) => void;
-};
-
 /**
  * Carries packets between unlinked tabs by source routing, as in DSR (RFC 4728). Each packet lists its whole
  * route, so forwarders keep no state. Any packet may be lost.
  */
 export class TunnelRouter {
-  readonly #context: TunnelRouterDependencies;
+  /**
+   * Called for a packet that is addressed to this tab. Any tab can claim to be `from`, so replies take the
+   * packet's route only after `onAuthentic` is called.
+   */
+  onPacket: ((from: NodeId, packet: Uint8Array, onAuthentic: () => void) => void) | null = null;
+  readonly #context: RoomServices;
   /** Limits the packets received from each neighbour. */
   readonly #budgets = new KeyedTokenBuckets(scaleLimits(1));
   /** Limits the packets forwarded to each neighbour, so that a flood stays below what that neighbour accepts. */
@@ -41,9 +37,16 @@ export class TunnelRouter {
    * For each destination, the intermediate tabs of the routes that have failed. New routes try to avoid them.
    */
   readonly #suspects = new Map<NodeId, ReadonlySet<NodeId>>();
+  /** The cached result of `#listNeighbours`, or null if a link has changed since. */
+  #neighbours: ReadonlySet<NodeId> | null = null;
 
-  constructor(context: TunnelRouterDependencies) {
+  constructor(context: RoomServices) {
     this.#context = context;
+    context.mesh.on({
+      onChange: () => {
+        this.#neighbours = null;
+      },
+    });
   }
 
   send(to: NodeId, packet: Uint8Array<ArrayBuffer>): void {
@@ -70,7 +73,7 @@ export class TunnelRouter {
 
   /** Delivers or forwards a packet from a neighbour. */
   receive(from: NodeId, { route, packet }: RoutedPacket): void {
-    const { self, scheduler, controlPlane, reachability, onPacket } = this.#context;
+    const { self, scheduler, controlPlane, reachability } = this.#context;
     const refuse = (code: string, message: string): void =>
       controlPlane.refuse(from, { plane: 'control', code, message });
     const [source, destination, at] = [route[0], route.at(-1), route.indexOf(self)];
@@ -80,7 +83,7 @@ export class TunnelRouter {
       return refuse('too-often', 'too many tunnel packets from one tab');
     if (destination === self) {
       if (reachability.isPresent(source))
-        onPacket(source, packet, () => this.#setRoute(source, route.toReversed()));
+        this.onPacket?.(source, packet, () => this.#setRoute(source, route.toReversed()));
       return;
     }
     // A room that was large until recently is still partly linked.
@@ -107,14 +110,22 @@ export class TunnelRouter {
    * no path.
    */
   #extend(start: readonly NodeId[], to: NodeId, suspects: Iterable<NodeId> = []): NodeId[] | null {
-    const { neighbours, roster, document } = this.#context;
+    const { roster, document } = this.#context;
     const linksOf = (node: NodeId): NodeId[] => roster.linksOf(node).filter((id) => !document.isRemoved(id));
-    const rest = findRoute(to, neighbours(), linksOf, new Set([...start, ...suspects]));
+    const rest = findRoute(to, this.#listNeighbours(), linksOf, new Set([...start, ...suspects]));
     return rest === null || start.length + rest.length > maxRouteLength ? null : [...start, ...rest];
   }
 
+  /** Returns the linked tabs that are responding. */
+  #listNeighbours(): ReadonlySet<NodeId> {
+    this.#neighbours ??= new Set(
+      [...this.#context.mesh.links()].flatMap(([peer, { state }]) => (isWorkingLinkState(state) ? peer : [])),
+    );
+    return this.#neighbours;
+  }
+
   #canSendTo(node: NodeId | undefined): boolean {
-    return node !== undefined && this.#context.neighbours().has(node);
+    return node !== undefined && this.#listNeighbours().has(node);
   }
 
   #setRoute(to: NodeId, route: NodeId[]): void {

@@ -1,5 +1,4 @@
 import { evictOldest, type NodeId } from '@quorate/protocols/core';
-import { isWorkingLinkState } from '../../../api/availability.js';
 import {
   type FrameLane,
   Listeners,
@@ -16,7 +15,7 @@ import {
   encodeControlMessage,
 } from '../control-plane/messages.js';
 import { canUseTunnel } from '../control-plane/remote-command.js';
-import { TunnelRouter, type TunnelRouterDependencies } from './tunnel-router.js';
+import { TunnelRouter } from './tunnel-router.js';
 
 /**
  * Timing options for tunnels. Pings are rare, because a voter has a tunnel to every client. Retries are
@@ -67,25 +66,17 @@ export class Tunnels {
   #state: 'unused' | 'started' | 'closed' = 'unused';
   /** The mesh whose links are the tunnels. Null until its code has loaded. */
   #tunnelMesh: SingleTransportMesh | null = null;
-  #deliver: TunnelRouterDependencies['onPacket'] | null = null;
-  /** A cache of the directly linked tabs that are responding. It is reset to null whenever a link changes. */
-  #neighbours: ReadonlySet<NodeId> | null = null;
   #resendSignal: ((peer: NodeId) => void) | null = null;
 
   constructor(context: Dependencies) {
     this.#context = context;
-    this.router = new TunnelRouter({
-      ...context,
-      neighbours: () => this.#listNeighbours(),
-      onPacket: (...received) => this.#deliver?.(...received),
-    });
-    context.mesh.on({
-      onChange: () => {
-        this.#neighbours = null;
-      },
-    });
-    context.controlPlane.onLinkChange((peer, isUp) => {
-      if (!isUp) this.#replaceLink(peer);
+    this.router = new TunnelRouter(context);
+    context.controlPlane.linkChanges.add((peer, isUp) => {
+      if (isUp) return;
+      // Request the connections for which the closed link was used.
+      const owners = this.#deferred.get(peer) ?? [];
+      this.#deferred.delete(peer);
+      for (const owner of owners) this.want(peer, owner);
     });
   }
 
@@ -98,7 +89,7 @@ export class Tunnels {
       self,
       send: (to, packet) => this.router.send(to, packet),
       onPacket: (handler) => {
-        this.#deliver = handler;
+        this.router.onPacket = handler;
       },
       onReconnect: (handler) => {
         this.#resendSignal = handler;
@@ -135,13 +126,6 @@ export class Tunnels {
     const requests = reachability.peers.has(peer) ? this.#deferred : this.#owners;
     requests.set(peer, (requests.get(peer) ?? new Set<string>()).add(owner));
     if (this.#owners.has(peer)) this.#tunnelMesh?.want(peer, tunnelOwner);
-  }
-
-  /** Requests the connections for which the closed link to `peer` was used. */
-  #replaceLink(peer: NodeId): void {
-    const owners = this.#deferred.get(peer) ?? [];
-    this.#deferred.delete(peer);
-    for (const owner of owners) this.want(peer, owner);
   }
 
   release(peer: NodeId, owner: string): void {
@@ -235,13 +219,6 @@ export class Tunnels {
     }
     if (isTunnelCommand(message)) this.#context.controlPlane.messages.emit(from, message);
     else reject('not allowed in a tunnel');
-  }
-
-  #listNeighbours(): ReadonlySet<NodeId> {
-    this.#neighbours ??= new Set(
-      [...this.#context.mesh.links()].flatMap(([peer, { state }]) => (isWorkingLinkState(state) ? peer : [])),
-    );
-    return this.#neighbours;
   }
 
   #countFailures(peer: NodeId): number {

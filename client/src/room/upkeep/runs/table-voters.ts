@@ -21,7 +21,9 @@ export function listExcluded(room: Room): NodeId[] {
 export function listPeople(room: Room): NodeId[] {
   const excluded = listExcluded(room);
   return (
-    room.document?.group?.members.filter((node) => !excluded.includes(node) && !room.isLeaving(node)) ?? []
+    room.document?.group?.members.filter(
+      (node) => !excluded.includes(node) && !room.presence.roster.get(node)?.isLeaving,
+    ) ?? []
   );
 }
 
