@@ -18,6 +18,8 @@ test.each(
       758_892_986,
       // A page lacks a follower's trace while the leader equivocates.
       5_000_106,
+      // A reopened page has only some of the traces of the nodes that lack a broadcast.
+      5_001_022,
       463201060,
       57223514,
       17547321,

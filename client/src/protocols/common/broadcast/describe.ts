@@ -54,9 +54,11 @@ export function describeBroadcast(
   const sentMs = deliveredBy.get(origin)?.seenMs;
   const running = missing.filter((node) => isRunning(state, node));
   const waiting = running.filter((node) => hasAllDeliveries(run, node, sentMs));
-  const isLate = (node: NodeId): boolean =>
+  // Naming the waiting nodes implies that the others have the message. A large room's non-voters have no traces here.
+  const isUncertain = (node: NodeId): boolean =>
+    (run.quorum.voters.includes(node) && !waiting.includes(node)) ||
     (findUntracedDeliveryMs(run, node) ?? Infinity) < run.nowMs - traceDelayMs;
-  if (waiting.length === 0 || running.some(isLate)) return describeDelivery(spread, episode);
+  if (waiting.length === 0 || running.some(isUncertain)) return describeDelivery(spread, episode);
   const hasForgotten = (node: NodeId): boolean =>
     !isLogged &&
     (deliveredBy.get(node)?.lastIncarnation ?? Infinity) < (nodeTable.get(node)?.incarnation ?? 0);
