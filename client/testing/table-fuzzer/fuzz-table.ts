@@ -50,6 +50,11 @@ export async function fuzzTable(seed: number): Promise<void> {
   await evening.end();
 }
 
+/** Returns whether a tab receives another's record, and thus its goodbye. A newcomer without a seat does not. */
+function receivesRecords({ id }: VirtualTab, { room: { reachability } }: VirtualTab): boolean {
+  return reachability.peers.has(id) && reachability.isInScope(id);
+}
+
 class Evening {
   readonly #table: Table;
   readonly #ledger: Ledger;
@@ -281,8 +286,7 @@ class Evening {
       each.isOpen && !away.has(each) && nowMs - (this.#backAtMs.get(each) ?? -noticeMs) >= noticeMs;
     const peers = room.teachers.includes(tab) ? room.teachers : room.students;
     return (
-      isSteady(tab) &&
-      peers.some((each) => each !== tab && isSteady(each) && tab.room.reachability.peers.has(each.id))
+      isSteady(tab) && peers.some((each) => each !== tab && isSteady(each) && receivesRecords(each, tab))
     );
   }
 
@@ -345,7 +349,7 @@ class Evening {
         this.#leavers.delete(tab);
       }
       const isWitness = (each: VirtualTab): boolean =>
-        each !== tab && each.isOpen && !away.has(each) && tab.room.reachability.peers.has(each.id);
+        each !== tab && each.isOpen && !away.has(each) && receivesRecords(each, tab);
       // The last people have nobody to hand over to, and the evening needs them.
       const isLast = listStayingMembers(tab.quorate.room()).length === 0;
       if (isLast || !room.students.some(isWitness)) return waiting.abort();
