@@ -22,11 +22,12 @@ import {
   findSpare,
   isFreeCluster,
   isParticipant,
+  listActiveServers,
   type RunEntry,
   spareNames,
 } from '../state/index.js';
 import type { NodeAction } from '../transport/index.js';
-import { buildNewRunEntry, listActiveServers, listLinkedSpares, requestSpares } from '../upkeep/index.js';
+import { buildNewRunEntry, listLinkedSpares, requestSpares } from '../upkeep/index.js';
 import {
   changeRoomDocument,
   changeWithArguments,

@@ -19,10 +19,10 @@ import {
   findSpare,
   GroupAnswerSchema,
   isFreeCluster,
+  listActiveServers,
   requireGroupWork,
 } from '../state/index.js';
 import {
-  listActiveServers,
   listPeople,
   listStudents,
   readClusterStatus,

@@ -35,6 +35,7 @@ export {
   isFreeCluster,
   isParticipant,
   isUnusedSpare,
+  listActiveServers,
   listSeatClaimants,
   nodeRunsServer,
   type RoomDocument,

@@ -19,13 +19,14 @@ import {
   type DoneCallback,
   findSpare,
   isFreeCluster,
+  listActiveServers,
   listSpares,
   type RoomDocument,
   type RunEntry,
 } from '../state/index.js';
 import { checkOnChange } from './check-on-change.js';
 import { startGroupRun } from './runs/new-run.js';
-import { chooseHolder, isAtTable, listActiveServers, listExcluded, listPeople } from './runs/table-voters.js';
+import { chooseHolder, isAtTable, listExcluded, listPeople } from './runs/table-voters.js';
 import { listLinkedSpares, requestSpares } from './spares/request-spares.js';
 
 /** Durations in real ms. */

@@ -310,6 +310,11 @@ export function isUnusedSpare(document: RoomDocument | null, run: RunEntry | nul
   return findSpare(document, node) !== undefined && !isServer;
 }
 
+/** Returns the servers that vote, or are about to gain or lose their vote. */
+export function listActiveServers({ servers, retired }: RunEntry): NodeId[] {
+  return servers.filter((node) => !retired.includes(node));
+}
+
 export function nodeRunsServer({ servers }: Pick<RunEntry, 'servers'>, node: NodeId): boolean {
   return servers.includes(node);
 }

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/protocols/core';
 import type { Room } from '../../room.js';
-import { isFreeCluster, listSpares, type RunEntry } from '../../state/index.js';
+import { isFreeCluster, listSpares } from '../../state/index.js';
 
 /* Who votes in a group's free cluster: every member, present or not, and as many spare nodes as those lack. */
 
@@ -37,9 +37,4 @@ export function listNewcomers(room: Room, servers: readonly NodeId[]): NodeId[] 
 export function chooseHolder(room: Room, people: readonly NodeId[]): NodeId {
   const present = people.filter((node) => room.isResponding(node));
   return listSpares(room.document, present).at(-1)?.holder ?? present[0] ?? room.self;
-}
-
-/** Returns the servers that vote, or are about to gain or lose their vote. */
-export function listActiveServers({ servers, retired }: RunEntry): NodeId[] {
-  return servers.filter((node) => !retired.includes(node));
 }

@@ -6,13 +6,13 @@ import {
   createFailureLogger,
   createPermissionDeniedError,
   findSpare,
+  listActiveServers,
   listGroupNodes,
   listSpares,
   type Signer,
   spareNames,
 } from '../../state/index.js';
 import { checkOnChange } from '../check-on-change.js';
-import { listActiveServers } from '../runs/table-voters.js';
 import { countReserveSpares, countSpareSlots, createSpareRegistrar, registerSpare } from './registration.js';
 
 const retryMs = 2_000;
