@@ -29,7 +29,10 @@ test.each([
   '%s (host: %s) projects %j for a stored preference, and then the panel that they select',
   (_, isHost, first) => {
     const setProjectorPanel = vi.fn();
-    const room = { info: signal({ host: isHost, lesson: null }), setProjectorPanel };
+    const room = {
+      info: signal({ host: isHost, lesson: null }),
+      followed: { presence: { setProjectorPanel } },
+    };
     const navigation = { panel: signal('events'), groupPage: signal(null) };
     const stop = sendSelectedPanel({ room, navigation } as unknown as Stores);
     navigation.panel.value = 'messages';
