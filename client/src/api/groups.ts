@@ -213,8 +213,8 @@ export interface GroupsApi {
   /**
    * Asks the current group's free cluster to replace this tab's node and spares, and resolves once the tab can close
    * without costing the log or an election. Rejects at once if the voters cannot change: with `unsupported` if they are
-   * fixed, `stopped` if the run is paused, and `unreachable` without a quorum. Aborting `signal` or reloading the page
-   * makes the tab a voter again.
+   * fixed, `stopped` if the run is paused, and `unreachable` without a quorum. After that it has no deadline. Aborting
+   * `signal` or reloading the page makes the tab a voter again.
    */
   handOver(signal?: AbortSignal): Promise<void>;
   /** Changes some of the current group's settings. Rejects with `conflict` if someone else has just changed one of them. */

@@ -297,10 +297,11 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
   }
 }
 
-/** Returns whether a change is a control in a group's lab or lesson, where several pages routinely take the same step. */
+/** Returns whether a change is a step of a group's lab or lesson, which several pages routinely take at once. */
 function isSharedStep(
   { document: { group, groupWork } }: RoomDocumentVersion,
   change: DocumentChange,
 ): boolean {
-  return isControl(change) && group !== undefined && groupWork?.assignment?.activity.kind !== 'protocol';
+  const isScripted = group !== undefined && groupWork?.assignment?.activity.kind !== 'protocol';
+  return isScripted && isControl(change) && change.kind !== 'setGroupSettings';
 }
