@@ -185,7 +185,10 @@ export interface MembersApi {
   appoint(node: string): Promise<void>;
   dismiss(node: string): Promise<void>;
   rename(node: string, name: string): Promise<void>;
-  /** Revokes the tickets of one or more members, disconnects them and frees their places. */
+  /**
+   * Revokes the tickets of one or more members, disconnects them and frees their places. If another key has replaced one
+   * of them, that key stays, and the call rejects with `conflict` after the removal.
+   */
   remove(nodes: string | readonly string[]): Promise<void>;
   /** Returns those who are waiting outside the locked room. Throws `not-host` in a student's tab. */
   waiting(): readonly Pick<MemberInfo, 'id' | 'name' | 'watching'>[];

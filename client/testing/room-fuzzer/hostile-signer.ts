@@ -50,6 +50,8 @@ export class HostileSigner {
   isWithholding = false;
   /** The number of proposals to which it has not replied. */
   withheld = 0;
+  /** The tabs whose seats and entries it leaves alone. If there are any, it also leaves the activity alone. */
+  bystanders: readonly VirtualTab[] = [];
   readonly #sim: SimulatedRoom;
   readonly #tab: VirtualTab;
   readonly #random: RandomState;
@@ -83,11 +85,14 @@ export class HostileSigner {
   /** Makes one attack, and returns its description. */
   attack(): string {
     this.listen();
-    const attacks = [
+    const indiscriminate = [
       () => this.#forge('mutates', (document) => this.#mutate(document)),
       () => this.#forge('mutates', (document) => this.#mutate(document)),
       () => this.#forge('mutates', (document) => this.#mutate(document)),
       () => this.#pad(),
+    ];
+    const attacks = [
+      ...(this.bystanders.length > 0 ? [] : indiscriminate),
       () => this.#bringExtraKey(),
       () => this.#forge('records', (document) => this.#falsifyEntry(document)),
       () => `replays a version ${this.#spread(this.#pick(this.versions))}`,
@@ -205,7 +210,8 @@ export class HostileSigner {
   /** Unseats another tab, and records it as a spare or as a replaced key. */
   #falsifyEntry(document: RoomDocument): [string, RoomDocument] {
     const { groupWork: work, spares, replaced, removed } = document;
-    const { id: node, name } = this.#pick(this.#sim.tabs.slice(1).filter((tab) => tab !== this.#tab));
+    const exempt = [this.#sim.host, this.#tab, ...this.bystanders];
+    const { id: node, name } = this.#pick(this.#sim.tabs.filter((tab) => !exempt.includes(tab)));
     const other = this.#pick([this.#tab.id, this.#pick(this.#listIds())]);
     const [what, fields] = this.#pick<[string, Partial<RoomDocument>]>([
       ['a spare', { spares: [...spares, { node, holder: other, slot: 0 }] }],

@@ -430,11 +430,11 @@ export const roomMutants: readonly BaseMutant[] = [
   },
   {
     name: 'dismissal-keeps-false-entries',
-    description: 'A dismissal forgets the replaced keys that the co-host has recorded.',
+    description: 'A dismissal forgets the replacements that have not revoked their keys.',
     edits: [
       {
         file: 'room/state/changes/admission-changes',
-        find: 'isRoutine || coHosts.includes(node)',
+        find: '[...removed, ...listSigners(version)].includes(node)',
         replace: 'true',
       },
     ],

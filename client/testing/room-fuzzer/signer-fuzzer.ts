@@ -2,7 +2,8 @@ import { nextBoolean, nextInt, pickRandom, type RandomState, seedRandom } from '
 import { haveSameRules, isTicketRevoked, type RoomPolicy } from '@quorate/runtime/wire';
 import { QuorateError } from '../../src/api/error.js';
 import { maxGroupMembers } from '../../src/api/seating.js';
-import { listDistrusted } from '../../src/room/state/document/replaced-keys.js';
+import { getCurrentKey, listDistrusted } from '../../src/room/state/document/replaced-keys.js';
+import { returnWithoutStorage } from '../simulated-room/groups.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
 import { options, toViolation, ViolationError } from './group-fuzzer.js';
@@ -13,11 +14,16 @@ const activity = { kind: 'protocol', protocol: 'raft', options } as const;
 const roles = ['student', 'co-host', 'co-host', 'friend', 'friend'] as const;
 const recoveredWithinMs = 60_000;
 const names = ['Kim', 'Eve', 'Ada', 'Jun', 'Minji', 'Second tab', 'Stranger'];
+const pairNames = ['Bo', 'Cy'];
+
+type Request = [description: string, call: () => Promise<unknown>];
 
 /**
  * Fuzzes the room's recovery from a hostile signer or witness: a student, a teacher's co-host, or a friend in a room
  * without a teacher. After the attacks, the host's dismissal, removal and lock must succeed, and must hold in every
  * tab and on the server while the attacks continue. The host must then be able to run an activity and end the room.
+ *
+ * Some rooms have a pair at a table that nobody attacks or restarts. It must keep its log throughout.
  */
 export async function fuzzSigners({ seed, steps }: Omit<RoomFuzzOptions, 'tabs'>): Promise<RoomFuzzReport> {
   const fuzzer = new SignerFuzzer(seed);
@@ -39,21 +45,32 @@ class SignerFuzzer {
   /** Eve's unmodified second tab, which may join while the room is open. */
   readonly #secondTab: VirtualTab;
   readonly #stranger: VirtualTab;
+  /** The bystanders, if this room has them. They need spares, and one of them returns with a new key. */
+  readonly #pair: readonly VirtualTab[];
 
   constructor(seed: number) {
     this.#random = seedRandom(seed, 'signers');
     this.#role = this.#pick(roles);
     const maxFullMeshTabs = this.#pick([12, 3]);
-    this.sim = createSimulatedRoom(names.length, seed, { names, isFast: true, maxFullMeshTabs });
+    const all = this.#chance(0.4) ? [...names, ...pairNames] : names;
+    this.sim = createSimulatedRoom(all.length, seed, {
+      names: all,
+      isFast: true,
+      hasSpares: true,
+      maxFullMeshTabs,
+    });
+    this.#pair = this.sim.tabs.slice(names.length);
     this.#eve = this.sim.tab(1);
-    this.#others = this.sim.tabs.slice(2, 5);
+    this.#others = [...this.sim.tabs.slice(2, 5), ...this.#pair];
     this.#secondTab = this.sim.tab(5);
     this.#stranger = this.sim.tab(6);
     this.#hostile = new HostileSigner(this.sim, this.#eve, this.#random);
+    this.#hostile.bystanders = this.#pair;
   }
 
   async run(steps: number): Promise<void> {
     await this.#setUp();
+    const checkPair = await this.#usePair();
     for (let step = 0; step < steps / 2; step += 1) {
       if (this.#chance(this.#role === 'student' ? 0.2 : 0.6)) this.#attack();
       else await this.#act();
@@ -61,6 +78,7 @@ class SignerFuzzer {
     }
     await this.#revoke();
     await this.#checkRevocation();
+    await checkPair?.();
     await this.#checkActivity();
   }
 
@@ -75,9 +93,46 @@ class SignerFuzzer {
     if (this.#role === 'co-host') await this.sim.waitFor(members.appoint(this.#eve.id));
     if (this.#role !== 'friend' && this.#chance(0.5))
       await this.sim.waitFor(members.appoint(this.sim.tab(2).id));
-    await this.sim.waitFor(groups.split(maxGroupMembers, { includesHost: this.#role === 'friend' }));
-    await this.sim.waitFor(groups.start(activity));
+    const includesHost = this.#role === 'friend';
+    const tables = [
+      this.sim.tabs.slice(0, 5).filter(({ room }) => includesHost || !room.isSigner),
+      this.#pair,
+    ];
+    const how = this.#pair.length > 0 ? tables.map((tabs) => tabs.map(({ id }) => id)) : maxGroupMembers;
+    await this.sim.waitFor(groups.split(how, { includesHost }));
+    await this.sim.advanceWithPromises(1_000);
+    // In the host's absence, a co-host records the spares.
+    const starter = this.#pick(this.#correctTabs.filter(({ room }) => room.isSigner));
+    if (starter !== this.sim.host) this.sim.host.close();
+    await this.sim.waitFor(starter.quorate.groups.start(activity));
+    await this.sim.advanceWithPromises(5_000);
+    this.sim.host.open();
     await this.sim.advanceWithPromises(3_000);
+  }
+
+  /** Gives one of the pair a new key, and commits a write. Returns a function that checks that both still count. */
+  async #usePair(): Promise<(() => Promise<void>) | null> {
+    if (this.#pair.length === 0) return null;
+    const { sim } = this;
+    const student = this.#pick(this.#pair);
+    const formerKeys = [student, ...student.spares.values()].map(({ id }) => id);
+    this.#log(`${student.name} returns with a new key`);
+    await returnWithoutStorage(sim, student);
+    await sim.advanceWithPromises(20_000);
+    await sim.waitFor(student.quorate.submit({ op: 'put', path: '/lunch', value: 'pizza' }));
+    return async () => {
+      const fail = (reason: string): never => {
+        throw new ViolationError({ invariant: 'room-recovers', reason });
+      };
+      if (listDistrusted(sim.host.room.document).some((node) => formerKeys.includes(node)))
+        fail('a bystander’s former key is distrusted');
+      await this.#require('resume', () => sim.host.quorate.groups.setPaused(false));
+      await sim.advanceWithPromises(10_000);
+      const read = await sim
+        .waitFor(student.quorate.submit({ op: 'get', path: '/lunch' }), recoveredWithinMs)
+        .then(JSON.stringify, String);
+      if (!read.includes('pizza')) fail(`the bystanders have lost their log: ${read}`);
+    };
   }
 
   #attack(): void {
@@ -96,9 +151,12 @@ class SignerFuzzer {
     const signers = this.#correctTabs.filter(({ room }) => room.isSigner);
     const actor = this.#pick(signers);
     const { members, groups, speed } = actor.quorate;
-    const [text, call] = this.#pick<[string, () => Promise<unknown>]>([
+    const restarts: Request[] = [
       ['ends the activity', () => groups.stop()],
       ['starts an activity', () => groups.start(activity)],
+    ];
+    const [text, call] = this.#pick<Request>([
+      ...(this.#pair.length > 0 ? [] : restarts),
       ['pauses the groups', () => groups.setPaused(true)],
       ['sets the speed', () => speed.set(1)],
       ['appoints a co-host', () => members.appoint(this.#pick(this.#others).id)],
@@ -151,26 +209,47 @@ class SignerFuzzer {
     if (this.#chance(0.3)) await this.#reloadHost();
     const { members } = host.quorate;
     if (this.#role === 'co-host') await this.#require('dismiss', () => members.dismiss(this.#eve.id));
-    // The host's tab removes a co-host by itself if the document reports its key as replaced.
-    if (!host.room.document?.removed.includes(this.#eve.id))
-      await this.#require('remove', () => members.remove(this.#eve.id));
+    await this.#remove(this.#eve.id);
     this.#checkEntries();
     // A co-host can unlock the room until it is dismissed.
     if (this.#role !== 'student' || !host.quorate.room().locked)
       await this.#require('lock', () => members.lock());
     const { id } = this.#secondTab;
-    if (host.room.admitted.listIds().includes(id)) await this.#require('remove', () => members.remove(id));
+    if (host.room.admitted.listIds().includes(id)) await this.#remove(id);
   }
 
-  /** No correct member has a spare or a new key here, so any such entry is Eve's. */
+  /** Removes a key. If Eve has recorded it as replaced, the call reports that its successor remains. */
+  async #remove(node: string): Promise<void> {
+    const { room, quorate } = this.sim.host;
+    const isReplaced = getCurrentKey(room.document, node) !== node;
+    await this.#require('remove', () =>
+      quorate.members.remove(node).catch((error: unknown) => {
+        if (!isReplaced || !listDistrusted(room.document).includes(node)) throw error;
+      }),
+    );
+  }
+
   #checkEntries(): void {
-    const { spares = [], removed = [] } = this.sim.host.room.document ?? {};
-    const distrusted = listDistrusted(this.sim.host.room.document);
+    const { document, admission } = this.sim.host.room;
+    const { spares = [], replaced = [], removed = [] } = document ?? {};
+    const { host, coHostList } = admission.policy;
     const fail = (reason: string): never => {
       throw new ViolationError({ invariant: 'room-recovers', reason });
     };
-    if (spares.length > 0) fail('a false spare has outlasted the dismissal');
-    if (!removed.every((node) => distrusted.includes(node))) fail('a removed key is still trusted');
+    const isGenuine = (node: string, holder: string): boolean =>
+      this.sim.tabs.some(
+        (tab) => tab.id === holder && [...tab.spares.values()].some(({ id }) => id === node),
+      );
+    const isPerson = (node: string): boolean => this.sim.tabs.some(({ id }) => id === node);
+    if (
+      spares.some(
+        ({ node, holder }) => isPerson(node) || !(removed.includes(node) || isGenuine(node, holder)),
+      )
+    )
+      fail('a false spare has outlasted the dismissal');
+    if (!replaced.every(({ node }) => [...removed, host, ...coHostList.coHosts].includes(node)))
+      fail('a key with a valid ticket counts as replaced');
+    if (!listDistrusted(document).includes(this.#eve.id)) fail('Eve is still trusted');
   }
 
   async #require(what: string, call: () => Promise<unknown>): Promise<void> {
@@ -226,6 +305,8 @@ class SignerFuzzer {
     const { host } = this.sim;
     const { members, groups, speed, endRoom } = host.quorate;
     for (const tab of this.#others) {
+      // A key that Eve has revoked as replaced is not listed as removed, until the host removes it. See SECURITY.md.
+      if (getCurrentKey(host.room.document, tab.id) !== tab.id) await this.#remove(tab.id);
       if (host.room.document?.removed.includes(tab.id))
         await this.#require('readmit', () => members.readmit(tab.id));
       if (tab.isOpen && tab.endReason !== null) tab.close();

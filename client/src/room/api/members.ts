@@ -33,12 +33,11 @@ export function createMembersApi(preconditions: RoomApiPreconditions): Omit<Memb
     },
     remove: async (given) => {
       const { document, admitted } = requireSigner();
-      const nodes = [given]
-        .flat()
-        // The student may have changed keys since the teacher selected them.
-        .map((node) => (document?.removed.includes(node) ? getCurrentKey(document, node) : node))
-        .map(requireMember);
-      await change({ kind: 'remove', nodes: [...new Set(nodes)], ...admitted.listVerified() });
+      const nodes = [...new Set([given].flat())].map(requireMember);
+      await change({ kind: 'remove', nodes, ...admitted.listVerified() });
+      // A co-host can name anyone as a successor, so only the caller can decide to remove that key too.
+      if (nodes.some((node) => !nodes.includes(getCurrentKey(document, node))))
+        throw new QuorateError('conflict', 'That key is removed, but another has replaced it. See Members.');
     },
     admit: async (node) => {
       if (

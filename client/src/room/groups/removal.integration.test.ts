@@ -12,7 +12,7 @@ import type { GroupLessonProgress, LabProgress } from '../../api/types.js';
 import { changeRoomDocument } from '../api/async-commands.js';
 import { requireGroup } from '../state/changes/activity-checks.js';
 import type { RoomDocument } from '../state/document/document.js';
-import { lowestRank, signGroupDocument } from '../state/document/group-document.js';
+import { lowestRank, maxAuthors, signGroupDocument } from '../state/document/group-document.js';
 import { LabProgressSchema } from '../state/document/lab.js';
 import { encodeControlMessage } from '../transport/control-plane/messages.js';
 
@@ -46,10 +46,14 @@ function getKey({ room }: VirtualTab) {
 }
 
 /** Sends the other members a version of the group's document that supersedes theirs. */
-function forge(eve: VirtualTab, change: (document: RoomDocument) => Partial<RoomDocument>): void {
+function forge(
+  eve: VirtualTab,
+  change: (document: RoomDocument) => Partial<RoomDocument>,
+  authors: string[] = [],
+): void {
   const [{ document, page }, key] = [eve.room, getKey(eve)];
   assert(document !== null, 'the tab has no document');
-  const header = { ...key, ...lowestRank, authors: [], progress: Math.floor(page.scheduler.dateMs()) };
+  const header = { ...key, ...lowestRank, authors, progress: Math.floor(page.scheduler.dateMs()) };
   const forged = { ...document, version: document.version + 1, ...change(document) };
   signGroupDocument(eve.signer, header, forged, (signed) => {
     const message = { type: 'group', key, purpose: 'version', digest: 0, canReport: true } as const;
@@ -99,6 +103,17 @@ describe('after the removal of a member', () => {
     expect(sim.tab(2).quorate.room().group?.lab).toMatchObject(fields);
     await expel(sim, sim.tab(1));
     await play();
+  });
+
+  test('who has padded the list of authors, her changes are discarded', async () => {
+    const { sim, eve, ada } = await startGroup(lesson);
+    const invented = Array.from({ length: maxAuthors - 1 }, (_, i) => String(i).padStart(64, 'x'));
+    forge(eve, () => ({ speed: 0.001 }), [eve.id, ...invented]);
+    sim.advance(500);
+    await sim.waitFor(changeRoomDocument(ada.room, { kind: 'countersign' }));
+    expect(ada.room.document?.speed).toBe(0.001);
+    await expel(sim, eve);
+    expect(ada.room.document?.speed).toBe(1);
   });
 
   test('who has used up its revisions and moves, the lesson continues and follows the teacher', async () => {

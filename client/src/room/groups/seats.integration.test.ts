@@ -120,7 +120,7 @@ describe('a student who returns without their key', () => {
     expect(jun.quorate.room().poll?.counts?.last).toEqual([0, 1]);
   });
 
-  test('is removed under their first key, which restarts the round and keeps the verdicts', async () => {
+  test('is removed only under their current key, which restarts the round and keeps the verdicts', async () => {
     const { sim, ada, jun, teacher } = await startClass(lab);
     const selected = ada.id;
     await sim.waitFor(
@@ -129,7 +129,8 @@ describe('a student who returns without their key', () => {
     sim.advance(500);
     await returnWithoutStorage(sim, ada, jun);
     await returnWithoutStorage(sim, ada, jun);
-    await sim.waitFor(teacher.members.remove(selected));
+    await expect(sim.waitFor(teacher.members.remove(selected))).rejects.toMatchObject({ code: 'conflict' });
+    await sim.waitFor(teacher.members.remove(ada.id));
     sim.advance(5_000);
     expect(ada.endReason).toBe('removed');
     expect(jun.quorate.room().group?.lab).toMatchObject({ attempt: 0, verdicts: ['committed'] });

@@ -87,11 +87,7 @@ function revokeReplacedCoHost({ roomVersion, self, isActingHost, admitted }: Roo
       roomVersion.coHostList.coHosts.includes(node) &&
       checkDocumentChangePermission(roomVersion, self, { kind: 'dismiss', node }) === null,
   );
-  if (!isActingHost || !key || !roomVersion) return null;
-  // A friend can claim only a namesake's seat. Any other entry is forged, and a removal discards it.
-  return isListExtensible(roomVersion) && !admitted.isNamesake(key.by, key.node)
-    ? { kind: 'remove', nodes: [key.node], ...admitted.listVerified() }
-    : { kind: 'dismiss', node: key.node, ...admitted.listVerified() };
+  return isActingHost && key ? { kind: 'dismiss', node: key.node, ...admitted.listVerified() } : null;
 }
 
 function appointTablemate({

@@ -11,8 +11,7 @@ import * as v from 'valibot';
 import { listSeated } from '../../../api/seating.js';
 import type { RoomInfo } from '../../../api/types.js';
 import type { Scheduler } from '../../../net/index.js';
-import { type RoomDocuments, type Spare, SpareSchema, spareNames } from '../../state/index.js';
-import { normalizeNameForComparison } from '../tabs/names.js';
+import { getCurrentKey, type RoomDocuments, type Spare, SpareSchema, spareNames } from '../../state/index.js';
 import type { Roster } from '../tabs/roster.js';
 import type { Admission } from './admission.js';
 
@@ -20,7 +19,7 @@ import type { Admission } from './admission.js';
 export const StoredMembersSchema = v.object({
   /** Each member has the epoch in which it was first seen. */
   members: v.array(v.object({ ...MemberSchema.entries, epoch: CounterSchema })),
-  /** The spares whose holder and key have both agreed. */
+  /** The spares whose holder and key have both agreed. A student's tab has its own spares here. */
   spares: v.array(SpareSchema),
 });
 export type StoredMembers = v.InferOutput<typeof StoredMembersSchema>;
@@ -61,7 +60,7 @@ export class AdmittedMembers {
     return added.length > 0;
   }
 
-  /** Records a spare whose consent this tab has checked. */
+  /** Records a spare that this tab holds, or whose consent it has checked. */
   addSpare(spare: Spare): void {
     const others = this.seen.spares.filter(({ node }) => node !== spare.node);
     this.seen.spares = [...others, spare].slice(-maxRemembered);
@@ -89,27 +88,29 @@ export class AdmittedMembers {
    * a member. A student who was falsely recorded as a spare has their own name, and keeps their ticket.
    */
   listVerified(): { admitted: NodeId[]; spares: Spare[] } {
-    const { spares } = this.seen;
-    const unverified = (this.#context.document.version?.document.spares ?? [])
-      .filter(({ node, holder }) => !spares.some((each) => each.node === node && each.holder === holder))
-      .flatMap(({ node, slot }) => (this.#findName(node) === spareNames[slot] ? node : []));
-    return { admitted: this.listIds().filter((node) => !unverified.includes(node)), spares };
+    const document = this.#context.document.version?.document;
+    const { removed, coHostList } = this.#context.admission.policy;
+    const names = new Map(this.#listSeen().map(({ nodeId, name }) => [nodeId, name]));
+    const named = document?.spares.filter(({ node, slot }) => names.get(node) === spareNames[slot]) ?? [];
+    // A spare that is revoked, or is about to be with its holder's former key, cannot register again.
+    const revoked = named.filter(
+      ({ node, holder }) =>
+        removed.includes(node) ||
+        (coHostList.coHosts.includes(holder) && getCurrentKey(document, holder) !== holder),
+    );
+    const kept = new Map([...revoked, ...this.seen.spares].map((spare) => [spare.node, spare]));
+    const dropped = named.flatMap(({ node, holder }) => (kept.get(node)?.holder === holder ? [] : node));
+    const spares = [...kept.values()].slice(-maxRemembered);
+    return { admitted: this.listIds().filter((node) => !dropped.includes(node)), spares };
   }
 
-  /** Returns whether this tab has seen `node`, and under the same name as `other` if it has seen that too. */
-  isNamesake(node: NodeId, other: NodeId): boolean {
-    const [name, otherName = name] = [node, other].map((id) => this.#findName(id));
-    return !!name && normalizeNameForComparison(name) === normalizeNameForComparison(otherName ?? '');
-  }
-
-  #findName(node: NodeId): string | undefined {
-    return this.#listKnown().find(({ nodeId }) => nodeId === node)?.name;
+  #listSeen(): KnownMember[] {
+    const { admission, roster } = this.#context;
+    return [admission.ticket, ...this.seen.members, ...roster.list().map(({ ticket }) => ticket)];
   }
 
   #listKnown(): KnownMember[] {
-    const { admission, roster } = this.#context;
-    const all = [admission.ticket, ...this.seen.members, ...roster.list().map(({ ticket }) => ticket)];
-    return all.filter((member) => this.#isValid(member));
+    return this.#listSeen().filter((member) => this.#isValid(member));
   }
 
   /** Adds the removed members that have never sent a record, so that they can be readmitted too. */

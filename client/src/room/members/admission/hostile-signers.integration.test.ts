@@ -7,12 +7,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { createFakeSignature } from '../../../../testing/net/virtual-identity.js';
 import { createRunEntry, runSigningSynchronously } from '../../../../testing/room/fixtures.js';
 import { HostileSigner } from '../../../../testing/room-fuzzer/hostile-signer.js';
-import {
-  raftActivity,
-  returnWithoutStorage,
-  startGroups,
-  startStudyGroup,
-} from '../../../../testing/simulated-room/groups.js';
+import { raftActivity, startGroups, startStudyGroup } from '../../../../testing/simulated-room/groups.js';
 import {
   createSimulatedRoom,
   type SimulatedRoom,
@@ -44,6 +39,8 @@ function publish({ room, mesh }: VirtualTab, document: SignedDocument): void {
   for (const peer of room.reachability.peers)
     mesh.send(peer, 'control', encodeControlMessage({ type: 'sync', document, tabs: [], wantsReply: false }));
 }
+
+const conflict = { code: 'conflict' };
 
 const inventIds = (count: number, prefix = 'x') =>
   Array.from({ length: count }, (_, i) => String(i).padStart(64, prefix));
@@ -166,7 +163,7 @@ describe('a co-host who presents only a policy with the highest numbers', () => 
 
   test('makes another co-host’s lock fail instead of seeming to succeed', async () => {
     const sim = await openClass();
-    await expect(sim.waitFor(sim.tab(2).quorate.members.lock())).rejects.toMatchObject({ code: 'conflict' });
+    await expect(sim.waitFor(sim.tab(2).quorate.members.lock())).rejects.toMatchObject(conflict);
   });
 });
 
@@ -211,10 +208,6 @@ describe('the founder removes a friend and continues after that friend has', () 
     ['dissolved the group', () => ({ groupWork: null })],
     ['turned signaling off', () => ({ signalingEnabled: false })],
     [
-      'named the founder as the successor of her key',
-      ({ host }, eve) => ({ groupWork: null, replaced: [{ node: eve, by: host }] }),
-    ],
-    [
       'filled the list of generations',
       (document) => changeAssignment(document, { generations: Array(48).fill({ number: 2, generation: 1 }) }),
     ],
@@ -241,12 +234,15 @@ describe('the founder removes a friend and continues after that friend has', () 
     await expectRecovery(sim);
   });
 
-  test.each([0, 1])('named member %i as the successor of her key', async (index) => {
+  test.each([0, 1])('named member %i as her successor, who is not removed in her place', async (index) => {
     const sim = await openStudyGroup();
     const eve = sim.tab(2);
-    publish(eve, forge(eve, (_, node) => ({ replaced: [{ node, by: sim.tab(index).id }] })).signed);
-    await expectRecovery(sim);
+    const edit: Edit = (_, node) => ({ groupWork: null, replaced: [{ node, by: sim.tab(index).id }] });
+    publish(eve, forge(eve, edit).signed);
+    await sim.advanceWithPromises(3_000);
+    await expect(sim.waitFor(sim.host.quorate.members.remove(eve.id))).rejects.toMatchObject(conflict);
     expect(listDistrusted(sim.host.room.document)).toEqual([eve.id]);
+    await expectRecovery(sim);
   });
 
   test('filled every list of keys', async () => {
@@ -330,7 +326,12 @@ describe('a dismissal while groups work', () => {
       await sim.waitFor(sim.host.quorate.members.dismiss(eve.id));
       await sim.advanceWithPromises(5_000);
     };
-    return { sim, eve, second, ada, kim, dismiss };
+    const remove = async (): Promise<void> => {
+      await dismiss();
+      await sim.waitFor(sim.host.quorate.members.remove(eve.id));
+      await sim.advanceWithPromises(5_000);
+    };
+    return { sim, eve, second, ada, kim, dismiss, remove };
   }
 
   test('keeps the groups’ runs and the spares that the host has recorded, even after a reload', async () => {
@@ -346,16 +347,6 @@ describe('a dismissal while groups work', () => {
     for (const { quorate } of [ada, kim]) await sim.waitFor(quorate.broadcast('pizza'));
   });
 
-  test('lets a pair register its spares again if a co-host had recorded them', async () => {
-    const { sim, ada, dismiss } = await startClass();
-    sim.host.room.admitted.seen.spares = [];
-    await dismiss();
-    await sim.advanceWithPromises(20_000);
-    await sim.waitFor(ada.quorate.broadcast('pizza'));
-    expect(ada.room.run?.voters).toHaveLength(4);
-    expect(sim.host.quorate.members.list()).toHaveLength(sim.tabs.length);
-  });
-
   test('reveals a key that the co-host has hidden as a student’s spare', async () => {
     const { sim, eve, second, kim, dismiss } = await startClass();
     const spare = { node: second.id, holder: kim.id, slot: 2 };
@@ -368,27 +359,20 @@ describe('a dismissal while groups work', () => {
     expect(kim.room.document?.spares).not.toContainEqual(spare);
   });
 
-  test('discards what the co-host has signed into a group’s document', async () => {
-    const { sim, eve, kim, dismiss } = await startClass();
+  test('and a removal discard what the co-host has signed into a group’s document', async () => {
+    const { sim, eve, kim, remove } = await startClass();
     eve.quorate.groups.show(2);
     await sim.advanceWithPromises(3_000);
     await sim.waitFor(eve.quorate.speed.set(0.001));
-    await dismiss();
+    await remove();
     expect(kim.room.run?.speed).toBe(1);
   });
 
-  test('leaves a student who has returned with a new key at work', async () => {
-    const { sim, kim, dismiss } = await startClass();
-    await returnWithoutStorage(sim, kim);
-    await dismiss();
-    await sim.waitFor(kim.quorate.broadcast('pizza'));
-  });
-
-  test('ends an activity whose generations the co-host has exhausted', async () => {
-    const { sim, eve, dismiss } = await startClass();
+  test('and a removal end an activity whose generations the co-host has exhausted', async () => {
+    const { sim, eve, remove } = await startClass();
     const generations = [{ number: 2, generation: maxCounter }];
     publish(eve, forge(eve, (document) => changeAssignment(document, { generations })).signed);
-    await dismiss();
+    await remove();
     expect(sim.host.room.document?.groupWork?.assignment).toBeNull();
   });
 });
@@ -420,17 +404,21 @@ describe('the host dismisses a co-host who', () => {
     expect(groups.list()[0]?.members).toEqual([jun.id]);
   });
 
-  test.each([false, true])('has recorded a key as replaced (revoked: %s)', async (isRevoked) => {
-    const { sim, eve, ada, jun, revoke } = await openClass();
-    const edit: Edit = () => ({
-      replaced: [{ node: jun.id, by: ada.id }],
-      removed: isRevoked ? [jun.id] : [],
-    });
+  test('has recorded a student as her spare and removed him, who can be readmitted', async () => {
+    const { sim, eve, jun, revoke } = await openClass();
+    const edit: Edit = (_, holder) => ({ spares: [{ node: jun.id, holder, slot: 0 }], removed: [jun.id] });
     publish(eve, forge(eve, edit).signed);
     sim.advance(1_000);
     await revoke();
-    await sim.waitFor(sim.host.quorate.members.remove(jun.id));
-    expect(listDistrusted(sim.host.room.document).sort()).toEqual([eve.id, jun.id].sort());
+    expect(sim.host.quorate.room().removed.map(({ id }) => id)).toContain(jun.id);
+  });
+
+  test('has recorded a key as replaced without revoking it', async () => {
+    const { sim, eve, ada, jun, revoke } = await openClass();
+    publish(eve, forge(eve, () => ({ replaced: [{ node: jun.id, by: ada.id }] })).signed);
+    sim.advance(1_000);
+    await revoke();
+    expect(sim.host.room.document?.replaced).toEqual([]);
   });
 
   test('has recorded her own key as replaced, and its successor is not removed in her place', async () => {
@@ -439,7 +427,7 @@ describe('the host dismisses a co-host who', () => {
     sim.advance(1_000);
     publish(eve, forge(eve, (_, node) => ({ replaced: [{ node, by: jun.id }] })).signed);
     sim.advance(2_000);
-    await revoke();
+    await expect(revoke()).rejects.toMatchObject(conflict);
     expect(listDistrusted(sim.host.room.document)).toEqual([eve.id]);
   });
 

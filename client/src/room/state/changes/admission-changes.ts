@@ -12,7 +12,7 @@ import { isListExtensible, type RoomDocumentVersion } from '../document/signed.j
 import { findSpare, listSpares } from '../document/spares.js';
 import { checkDocumentChangePermission } from './change-rules.js';
 import type { ChangeContext, ChangedFields, ChangeOf, Reducers } from './changes.js';
-import { createPermissionDeniedError } from './permissions.js';
+import { createPermissionDeniedError, listSigners } from './permissions.js';
 
 const { maxMembers, maxCoHosts, maxFormerCoHosts } = signalingLimits;
 
@@ -25,10 +25,15 @@ export const admissionReducers = {
     const { speedOverride } = document;
     // Without a teacher every member is a co-host, so a removal dismisses too.
     const dismissal = context.version.coHostList.appointments && dismiss(document, change, context);
-    const next = removeMembers({ ...document, ...dismissal }, nodes, admitted);
+    const before = { ...document, ...dismissal };
+    const next = removeMembers(before, nodes, admitted);
+    const { groupWork: work, admission } = before;
+    // A co-host can have signed any group's document.
+    const wasCoHost = nodes.some((node) => admission.formerCoHosts.includes(node));
     return {
       ...dismissal,
       ...next,
+      ...(work && wasCoHost && { groupWork: revokeSeats(work, nodes, work.groups) }),
       // A removed key is distrusted, even if a co-host has recorded it as replaced.
       replaced: next.replaced.filter(({ node }) => !nodes.includes(node)),
       ...(speedOverride && nodes.includes(speedOverride.by) && setSpeed(next, speedOverride.original)),
@@ -70,8 +75,8 @@ export function applyNewerRules(version: RoomDocumentVersion, newest = version.p
 }
 
 /**
- * Resets whatever a co-host can have written about other keys. Only the members and spares that the signer has seen for
- * itself remain, no key counts as replaced, and every other table starts a new generation.
+ * Revokes the access that a co-host can have given to other keys. Only the members and spares that the signer has seen
+ * for itself remain. Most dismissals imply no hostility, so none distrusts a key or discards a group's run.
  */
 function dismiss(
   document: RoomDocument,
@@ -84,21 +89,16 @@ function dismiss(
   if (dismissed.some((node) => checkDocumentChangePermission(version, signer, { kind: 'dismiss', node })))
     throw createPermissionDeniedError();
   const { admitted, spares = [] } = change;
-  const { admission, removed, replaced, groupWork: work } = document;
+  const { host, admission, removed, replaced, groupWork: work } = document;
   const isKnown = ({ node }: { readonly node: NodeId }) => admitted.includes(node) || removed.includes(node);
   const isExtensible = isListExtensible(version);
   // Without a teacher, a dismissed co-host may have appointed keys that nobody sees at the table.
   const isAtTable = (node: NodeId) =>
     admitted.includes(node) && listSeated(work).includes(getCurrentKey(document, node));
   const coHosts = without(version.coHostList.coHosts, dismissed).filter(
-    (node) => !isExtensible || signer !== document.host || isAtTable(node),
+    (node) => !isExtensible || signer !== host || isAtTable(node),
   );
   const formerKeys = dismissed.filter((node) => getCurrentKey(document, node) !== node);
-  // Without a teacher, every friend who returns with a new key causes a dismissal, which is no sign of hostility.
-  const isRoutine = isExtensible && change.kind === 'dismiss' && formerKeys.length > 0;
-  const seats = isRoutine ? formerKeys.map((node) => getCurrentKey(document, node)) : dismissed;
-  const others = work?.groups.filter(({ members }) => !seats.some((node) => members.includes(node))) ?? [];
-  const unknown = without(listSeated(work), admitted);
   const formerCoHosts = union(without(admission.formerCoHosts, dismissed), dismissed).slice(
     -maxFormerCoHosts,
   );
@@ -106,15 +106,15 @@ function dismiss(
     ...document,
     admission: { ...startEpoch(document, []), listed: without(admitted, removed), formerCoHosts },
     groupWork: work && {
-      ...revokeSeats(work, unknown, others),
+      ...revokeSeats(work, without(listSeated(work), admitted)),
       includesHost: work.includesHost && isExtensible,
       claims: work.claims?.filter(isKnown) ?? [],
       formerSeats: work.formerSeats?.filter(isKnown) ?? [],
     },
     names: document.names.filter(isKnown),
     spares: spares.filter(({ node, holder }) => findSpare(document, node)?.holder === holder),
-    // Another co-host's former key stays on record until it has been revoked.
-    replaced: replaced.filter(({ node }) => isRoutine || coHosts.includes(node)),
+    // A genuine replacement revokes the key at once, unless it is a signer's.
+    replaced: replaced.filter(({ node }) => [...removed, ...listSigners(version)].includes(node)),
     runs: pruneRuns(document.runs),
     // The server must receive the new policy.
     signalingEnabled: true,

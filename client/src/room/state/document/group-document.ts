@@ -33,7 +33,7 @@ export const GroupKeySchema = v.object({
 });
 export type GroupKey = v.InferOutput<typeof GroupKeySchema>;
 
-/** It exceeds a full group and its host, so a truncated list of authors always names an outsider. */
+/** Number of recent authors that a document lists. It exceeds a full group and its host, so those displace no author. */
 export const maxAuthors = maxGroupMembers + 2;
 const AuthorsSchema = v.optional(listOf(NodeIdSchema, maxAuthors), []);
 const ClosedQuestionSchema = v.object({

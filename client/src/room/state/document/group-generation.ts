@@ -1,10 +1,10 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { initialProgress } from '../../../api/labs.js';
 import type { GroupAssignment } from '../../../api/types.js';
-import type { RoomDocument } from './document.js';
+import { listActiveServers, type RoomDocument } from './document.js';
 import { type GroupDocument, type GroupDocumentVersion, lowestRank } from './group-document.js';
 import { listNewResults } from './lab.js';
-import { getCurrentKey } from './replaced-keys.js';
+import { listDistrusted } from './replaced-keys.js';
 import { findSpare } from './spares.js';
 
 /* A member can sign anything into its group's document, so its removal starts a new generation of that document. */
@@ -50,7 +50,7 @@ function advance(counter: number): number {
 }
 
 /**
- * Returns what a generation takes from an earlier one. That is the whole activity if no former member has taken part
+ * Returns what a generation takes from an earlier one. That is the whole activity if no distrusted key has taken part
  * in it, and otherwise what `inheritChanges` returns.
  */
 export function inheritProgress(
@@ -59,11 +59,10 @@ export function inheritProgress(
   inheritChanges: Inheritance,
 ): Partial<GroupDocument> {
   const { generation: _, ...earlier } = document;
-  const members = room.groupWork?.groups.find((group) => group.number === earlier.number)?.members ?? [];
-  const isTrusted = (node: NodeId): boolean =>
-    node === room.host || members.includes(getCurrentKey(room, node));
+  const distrusted = listDistrusted(room);
+  const isTrusted = (node: NodeId): boolean => !distrusted.includes(findSpare(room, node)?.holder ?? node);
   const authors = [...earlier.authors, signer];
-  const servers = (earlier.runs.at(-1)?.servers ?? []).map((node) => findSpare(room, node)?.holder ?? node);
+  const servers = earlier.runs.slice(-1).flatMap(listActiveServers);
   const involved = [...authors, ...(earlier.lab?.players ?? []), ...servers];
   const kept = involved.every(isTrusted) ? { ...earlier, authors } : inheritChanges(document, room);
   // Progress is counted as after a restart, so that a returning member's old version cannot replace later rounds.

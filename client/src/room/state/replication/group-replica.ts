@@ -124,7 +124,8 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
     const seats = [...before.authors, base.signer, next.by].map((node) =>
       getCurrentKey(this.room.document, node),
     );
-    const authors = [...new Set(seats)].slice(-maxAuthors);
+    // The latest mention counts, or a signer could push itself out with invented authors.
+    const authors = seats.filter((node, i) => seats.lastIndexOf(node) === i).slice(-maxAuthors);
     const reached =
       next.change.kind === 'setLab'
         ? listNewResults(next.change.lab, this.combine(base).document.group?.lab)

@@ -10,6 +10,7 @@ import {
   listGroupNodes,
   listSpares,
   type Signer,
+  type Spare,
   spareNames,
 } from '../../state/index.js';
 import { checkOnChange } from '../check-on-change.js';
@@ -43,8 +44,7 @@ export class SpareKeeper {
     room.commands.executeSpareCommand = (from, command, done) =>
       command.type === 'addSpare' ? record(from, command, done) : done(this.#accept(from, command.lastSlot));
     const isHolder = (): boolean =>
-      this.#running.size + this.#signers.size + listSpares(room.document, [room.self]).length > 0 ||
-      countReserveSpares(room) > 0;
+      this.#running.size + this.#listOwn().length + countReserveSpares(room) > 0;
     const requestUpdate = checkOnChange(room, isHolder, () => this.#update());
     room.onStop(() => {
       this.#isStopped = true;
@@ -73,9 +73,15 @@ export class SpareKeeper {
     return [groupWork?.assignment?.serial, id, servers?.length, retired?.length].join();
   }
 
+  /** Returns this tab's spares in the room document, and then those that it has stored, newest first. */
+  #listOwn(): Spare[] {
+    const { document, admitted, self } = this.#room;
+    const stored = admitted.seen.spares.filter(({ holder }) => holder === self);
+    return [...listSpares(document, [self]), ...stored.reverse()];
+  }
+
   #findNode(slot: number): NodeId {
-    const { document, self } = this.#room;
-    return listSpares(document, [self]).find((spare) => spare.slot === slot)?.node ?? '';
+    return this.#listOwn().find((spare) => spare.slot === slot)?.node ?? '';
   }
 
   #findLostSigner(slot: number): Signer | undefined {
@@ -93,11 +99,10 @@ export class SpareKeeper {
     if (!this.#admitted.has(slot) && slot < countReserveSpares(this.#room)) return true;
     // A lesson's runs can differ in size.
     if (document.lesson !== null && this.#running.has(slot)) return true;
-    const node = this.#findNode(slot) || this.#findLostSigner(slot)?.node;
     const run = document.runs.at(-1);
     return (
       slot <= this.#request.lastSlot ||
-      (run !== undefined && listActiveServers(run).some((server) => server === node))
+      (run !== undefined && listActiveServers(run).includes(this.#findNode(slot)))
     );
   }
 
@@ -136,6 +141,7 @@ export class SpareKeeper {
       slot,
       register: (signer, done) => {
         this.#signers.set(slot, signer);
+        room.admitted.addSpare({ node: signer.node, holder: room.self, slot });
         registerSpare(room, slot, signer, done);
       },
       onEnd: (error) => {
