@@ -3,6 +3,7 @@ import { haveSameRules, isTicketRevoked, type RoomPolicy } from '@quorate/runtim
 import { QuorateError } from '../../src/api/error.js';
 import { maxGroupMembers } from '../../src/api/seating.js';
 import { getCurrentKey, listDistrusted } from '../../src/room/state/document/replaced-keys.js';
+import { findSpare } from '../../src/room/state/document/spares.js';
 import { returnWithoutStorage } from '../simulated-room/groups.js';
 import { createSimulatedRoom, type SimulatedRoom } from '../simulated-room/simulated-room.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
@@ -230,7 +231,7 @@ class SignerFuzzer {
   }
 
   #checkEntries(): void {
-    const { document, admission } = this.sim.host.room;
+    const { document, admission, admitted } = this.sim.host.room;
     const { spares = [], replaced = [], removed = [] } = document ?? {};
     const { host, coHostList } = admission.policy;
     const fail = (reason: string): never => {
@@ -240,12 +241,12 @@ class SignerFuzzer {
       this.sim.tabs.some(
         (tab) => tab.id === holder && [...tab.spares.values()].some(({ id }) => id === node),
       );
-    const isPerson = (node: string): boolean => this.sim.tabs.some(({ id }) => id === node);
-    if (
-      spares.some(
-        ({ node, holder }) => isPerson(node) || !(removed.includes(node) || isGenuine(node, holder)),
-      )
-    )
+    // The host cannot tell a revoked key that it does not know from a revoked spare. See SECURITY.md.
+    const isKnownPerson = (node: string): boolean =>
+      this.sim.tabs.some(({ id }) => id === node) &&
+      admitted.seen.members.some(({ nodeId }) => nodeId === node);
+    const isRevokedSpare = (node: string): boolean => removed.includes(node) && !isKnownPerson(node);
+    if (!spares.every(({ node, holder }) => isGenuine(node, holder) || isRevokedSpare(node)))
       fail('a false spare has outlasted the dismissal');
     if (!replaced.every(({ node }) => [...removed, host, ...coHostList.coHosts].includes(node)))
       fail('a key with a valid ticket counts as replaced');
@@ -305,8 +306,13 @@ class SignerFuzzer {
     const { host } = this.sim;
     const { members, groups, speed, endRoom } = host.quorate;
     for (const tab of this.#others) {
-      // A key that Eve has revoked as replaced is not listed as removed, until the host removes it. See SECURITY.md.
-      if (getCurrentKey(host.room.document, tab.id) !== tab.id) await this.#remove(tab.id);
+      const { document } = host.room;
+      const isReplaced = getCurrentKey(document, tab.id) !== tab.id;
+      // A key that Eve has revoked as replaced or as a spare is not listed as removed. See SECURITY.md.
+      if (document?.removed.includes(tab.id) && (isReplaced || findSpare(document, tab.id))) {
+        if (tab.isOpen) tab.close();
+        tab.clearStorage();
+      }
       if (host.room.document?.removed.includes(tab.id))
         await this.#require('readmit', () => members.readmit(tab.id));
       if (tab.isOpen && tab.endReason !== null) tab.close();

@@ -91,12 +91,15 @@ export class AdmittedMembers {
     const document = this.#context.document.version?.document;
     const { removed, coHostList } = this.#context.admission.policy;
     const names = new Map(this.#listSeen().map(({ nodeId, name }) => [nodeId, name]));
-    const named = document?.spares.filter(({ node, slot }) => names.get(node) === spareNames[slot]) ?? [];
+    const isReplaced = (node: NodeId): boolean => getCurrentKey(document, node) !== node;
+    // An unseen key may be invented to use up its holder's spares, which is harmless if that holder has a new key.
+    const named = (document?.spares ?? []).filter(({ node, holder, slot }) =>
+      names.has(node) ? names.get(node) === spareNames[slot] : isReplaced(holder),
+    );
     // A spare that is revoked, or is about to be with its holder's former key, cannot register again.
     const revoked = named.filter(
       ({ node, holder }) =>
-        removed.includes(node) ||
-        (coHostList.coHosts.includes(holder) && getCurrentKey(document, holder) !== holder),
+        removed.includes(node) || (coHostList.coHosts.includes(holder) && isReplaced(holder)),
     );
     const kept = new Map([...revoked, ...this.seen.spares].map((spare) => [spare.node, spare]));
     const dropped = named.flatMap(({ node, holder }) => (kept.get(node)?.holder === holder ? [] : node));

@@ -138,13 +138,11 @@ describe('dismissing an assistant keeps the log of a table', () => {
 
   test('whose first holder has lost their key, and lists no spare as removed', async () => {
     const { room, teacher, holder, other, dismiss } = await startClass(2, 'assistant');
-    // The teacher has never seen the reserve spare, so its entry could be invented. It has contributed nothing.
-    const reserve = holder.spares.get(2)?.id ?? expect.unreachable();
     await returnWithoutStorage(room, holder);
     await room.advanceWithPromises(30_000);
     const expectLog = await writeLog(room, other);
     await dismiss();
-    await expectLog(other, [reserve]);
+    await expectLog(other);
     expect(teacher.quorate.room().removed).toEqual([]);
   });
 });
