@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { PhoneRoom } from '../../../../testing/lab-fuzzer/phone-room.js';
-import { startGroups } from '../../../../testing/simulated-room/groups.js';
+import { returnWithoutStorage, startGroups } from '../../../../testing/simulated-room/groups.js';
+import { findSpare, listDistrusted } from '../../state/index.js';
 
 beforeEach(() => {
   vi.spyOn(console, 'warn').mockImplementation(() => undefined);
@@ -53,4 +54,21 @@ describe('the removal and lock of a co-host who has left', () => {
     });
     expect(sim.host.room.document?.groupWork?.groups).toEqual([{ number: 1, members: [sim.tab(5).id] }]);
   });
+});
+
+test('a key that a co-host has replaced is not distrusted when the offline host’s removal wins', async () => {
+  const sim = new PhoneRoom(5, 1, 30, {});
+  const [ada, jun, minji] = [sim.tab(1), sim.tab(2), sim.tab(5)];
+  await sim.waitFor(sim.host.quorate.members.appoint(ada.id));
+  await startGroups(sim, [[jun, sim.tab(3), sim.tab(4)], [minji]]);
+  sim.disconnect(sim.host, 90_000);
+  await sim.advanceWithPromises(25_000);
+  await returnWithoutStorage(sim, jun, ada);
+  ada.close();
+  await sim.waitFor(sim.host.quorate.members.remove(minji.id));
+  await sim.advanceWithPromises(100_000);
+  const people = listDistrusted(sim.host.room.document).filter(
+    (node) => !findSpare(sim.host.room.document, node),
+  );
+  expect(people).toEqual([minji.id]);
 });

@@ -5,6 +5,7 @@ import { changesAdmission } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
 import { listSigners } from '../changes/permissions.js';
 import { countChangesBySigner, isActivityTooLarge } from '../document/document.js';
+import { listDistrusted } from '../document/replaced-keys.js';
 import {
   compareDocumentVersions,
   decodeDocumentVersion,
@@ -71,7 +72,8 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
     if (!ownSince?.length || hasOtherChanges) return changes;
     const readmitted = ownSince.flatMap(({ change }) => (change?.kind === 'admit' ? change.node : []));
     const settled = [...signers, ...document.removed, ...readmitted];
-    const nodes = loser.removed.filter((node) => !settled.includes(node));
+    // A removal would distrust a key that was only replaced. Its successor claims the seat again.
+    const nodes = listDistrusted(loser).filter((node) => !settled.includes(node));
     const { locked, listed: admitted } = loser.admission;
     // A full list forgets its oldest keys, whose tickets have expired.
     if (nodes.length > 0 && document.removed.length < signalingLimits.maxMembers)
