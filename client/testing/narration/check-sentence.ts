@@ -153,6 +153,7 @@ const commandClaims: Claims = {
         countSupporters(parts.real, parts.real.node(id)) >= parts.real.quorum,
     ),
   'It is in # of # logs(, but .*)?': (parts) => countCopies(parts).some((count) => count === parts.n),
+  'It is in at least # of # logs(, but .*)?': (parts) => countCopies(parts).some((count) => count >= parts.n),
   '@ has no link to @, so another node forwarded it': ({ real, a, b }) => real.isCut(a.id, b.id),
   'V is stuck at a stale leader': ({ real, value }) =>
     real.nodes.some(

@@ -20,6 +20,8 @@ test.each(
       5_000_106,
       // A reopened page has only some of the traces of the nodes that lack a broadcast.
       5_001_022,
+      // A reopened page has never seen the log of a closed voter.
+      7_000_048,
       463201060,
       57223514,
       17547321,

@@ -16,13 +16,13 @@ export const wording: typeof wordingText.value = {
   committedSoFar: '지금까지 커밋된 명령',
   allDownWhy: (words) =>
     words === 0 ? '' : `커밋된 명령 ${formatNumber(words)}개는 디스크에 남아 있습니다.`,
-  notCommittedWhy: (holders, of, needed) =>
-    holders < needed
-      ? `로그 ${of}개 중 ${holders}개에 있습니다. 커밋하려면 정족수인 ${needed}개에 복제해야 합니다.`
-      : `로그 ${of}개 중 ${holders}개에 있지만, 리더가 아직 정족수를 확인하지 못했습니다.`,
+  notCommittedWhy: ({ count, of, isLowerBound }, needed) =>
+    count < needed
+      ? `로그 ${of}개 중 ${isLowerBound ? '적어도 ' : ''}${count}개에 있습니다. 커밋하려면 정족수인 ${needed}개에 복제해야 합니다.`
+      : `로그 ${of}개 중 ${isLowerBound ? '적어도 ' : ''}${count}개에 있지만, 리더가 아직 정족수를 확인하지 못했습니다.`,
   committed: (author, word) => `${author}의 ${appendKoreanParticle(`“${word}”`, '이/가')} 커밋되었습니다.`,
-  committedWhy: (holders, of, needed) =>
-    `로그 ${of}개 중 ${holders}개에 있습니다. 정족수 ${needed}개를 채워 노드가 다운되어도 남습니다.`,
+  committedWhy: ({ count, of, isLowerBound }, needed) =>
+    `로그 ${of}개 중 ${isLowerBound ? '적어도 ' : ''}${count}개에 있습니다. 정족수 ${needed}개를 채워 노드가 다운되어도 남습니다.`,
   committedOnRetry: '이전 리더가 커밋하지 못해 새 리더에게 다시 보냈습니다.',
   overwrittenLabel: (word) => `${word} 덮어쓰임`,
   overwritten: (node, word) =>

@@ -3,6 +3,13 @@ import { listFewNames, summarizeNames } from '../../ui/text/lists.en.js';
 import { formatCount, pluralize } from '../../ui/text/sentence.js';
 import { createInvariantTexts } from './invariant-text.js';
 
+/** How many `of` the voters store an entry. The count is a lower bound if this page has never seen some voter's log. */
+export type Copies = { readonly count: number; readonly of: number; readonly isLowerBound: boolean };
+
+function formatCopies({ count, of, isLowerBound }: Copies): string {
+  return `${isLowerBound ? 'at least ' : ''}${count} of ${of}`;
+}
+
 /** The default terms for leaders and commits. A protocol can override them, as PBFT does with "primary". */
 export const wordingText = defineText('wording', {
   leader: 'leader',
@@ -19,13 +26,13 @@ export const wordingText = defineText('wording', {
     words === 0
       ? ''
       : `${formatCount(words, 'committed command is', 'committed commands are')} safe on disk.`,
-  notCommittedWhy: (holders: number, of: number, needed: number) =>
-    holders < needed
-      ? `It is in ${holders} of ${of} logs. Committing it needs a quorum of ${needed}.`
-      : `It is in ${holders} of ${of} logs, but the leader has not confirmed a quorum yet.`,
+  notCommittedWhy: (copies: Copies, needed: number) =>
+    copies.count < needed
+      ? `It is in ${formatCopies(copies)} logs. Committing it needs a quorum of ${needed}.`
+      : `It is in ${formatCopies(copies)} logs, but the leader has not confirmed a quorum yet.`,
   committed: (author: string, word: string) => `${author}’s “${word}” is committed.`,
-  committedWhy: (holders: number, of: number, needed: number) =>
-    `It is in ${holders} of ${of} logs. A quorum of ${needed} makes it permanent.`,
+  committedWhy: (copies: Copies, needed: number) =>
+    `It is in ${formatCopies(copies)} logs. A quorum of ${needed} makes it permanent.`,
   committedOnRetry: 'The old leader could not commit it, so it was resent to the new one.',
   overwrittenLabel: (word: string) => `${word} overwritten`,
   overwritten: (node: string, word: string) => `“${word}” is overwritten in ${node}’s log.`,

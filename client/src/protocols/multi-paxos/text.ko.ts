@@ -20,10 +20,10 @@ export const multiPaxos: typeof multiPaxosText.value = {
     committedSoFar: '지금까지 선택된 명령',
     allDownWhy: (count) =>
       count === 0 ? '' : `선택된 명령 ${formatNumber(count)}개는 디스크에 남아 있습니다.`,
-    notCommittedWhy: (holders, of, needed) =>
-      holders < needed
-        ? `수락자 ${of}개 중 ${holders}개가 수락했습니다. 정족수(quorum)는 ${needed}개입니다.`
-        : `수락자 ${of}개 중 ${holders}개가 수락했지만, 리더는 아직 모릅니다.`,
+    notCommittedWhy: ({ count, of, isLowerBound }, needed) =>
+      count < needed
+        ? `수락자 ${of}개 중 ${isLowerBound ? '적어도 ' : ''}${count}개가 수락했습니다. 정족수(quorum)는 ${needed}개입니다.`
+        : `수락자 ${of}개 중 ${isLowerBound ? '적어도 ' : ''}${count}개가 수락했지만, 리더는 아직 모릅니다.`,
     committed: (author, command) =>
       `${author}의 ${appendKoreanParticle(`“${command}”`, '이/가')} 선택되었습니다.`,
     committedWhy: () => '2단계에서 정족수가 수락했으므로 이 슬롯에 다른 값은 선택(chosen)될 수 없습니다.',

@@ -24,10 +24,10 @@ export const multiPaxosText = defineText('multiPaxos', {
     committedSoFar: 'Chosen so far',
     allDownWhy: (count) =>
       count === 0 ? '' : `${formatCount(count, 'chosen command is', 'chosen commands are')} safe on disk.`,
-    notCommittedWhy: (holders, of, needed) =>
-      holders < needed
-        ? `${holders} of ${of} acceptors ${pluralize(holders, 'has', 'have')} accepted it. The quorum is ${needed}.`
-        : `${holders} of ${of} acceptors have accepted it, but the leader has not learned that yet.`,
+    notCommittedWhy: ({ count, of, isLowerBound }, needed) =>
+      count < needed
+        ? `${isLowerBound ? 'At least ' : ''}${count} of ${of} acceptors ${pluralize(count, 'has', 'have')} accepted it. The quorum is ${needed}.`
+        : `${isLowerBound ? 'At least ' : ''}${count} of ${of} acceptors have accepted it, but the leader has not learned that yet.`,
     committed: (author, command) => `${author}’s “${command}” is chosen.`,
     committedWhy: () => 'A quorum accepted it in phase 2, so no other value can be chosen for its slot.',
     committedOnRetry: 'Another value took its first slot, so it was resent.',

@@ -66,7 +66,7 @@ export const pbft: typeof pbftText.value = {
     groupLeader: (name, view) => `프라이머리 ${name}, ${view}`,
     groupNoLeader: (view) => `프라이머리 없음, ${view}`,
     pauseAtLead: '새 뷰가 시작될 때',
-    committedWhy: (_holders, of, needed) =>
+    committedWhy: ({ of }, needed) =>
       `정족수(${of}개 중 ${needed}개)가 PREPARE와 COMMIT으로 두 번 찬성했습니다.`,
   },
   electedWhy: (node, epoch, _, of) =>

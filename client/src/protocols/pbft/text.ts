@@ -75,7 +75,7 @@ export const pbftText = defineText('pbft', {
     groupLeader: (name, view) => `Primary ${name}, ${view}`,
     groupNoLeader: (view) => `No primary, ${view}`,
     pauseAtLead: 'a new view starts',
-    committedWhy: (_holders, of, needed) =>
+    committedWhy: ({ of }, needed) =>
       `A quorum (${needed} of ${of}) voted for it twice, with PREPARE and then COMMIT.`,
   },
   electedWhy: (node: string, epoch: number, _: number, of: number) =>

@@ -26,6 +26,7 @@ import { joinSentences } from '../../../ui/text/sentence.js';
 import type { ConsensusText } from '../../protocol-text.js';
 import type { Episode, NarratedRun, Progress } from '../../protocol-view.js';
 import { countSupporters, describeMissingQuorum, hasQuorum } from '../quorum.js';
+import type { Copies } from '../text.js';
 import { eventText, quorumText } from '../text.js';
 import type { CommandInVoting, HeadlineRules } from './headline-rules.js';
 import { logText } from './text.js';
@@ -133,6 +134,11 @@ function countHolders({ nodeTable, committed }: KnownNarration, entry: CommandLo
   ).length;
 }
 
+function toCopies({ quorum: { voters }, state }: NarratedRun, count: number): Copies {
+  const hasUnseenLog = voters.some((node) => !state.narration.nodeTable.get(node)?.observation);
+  return { count, of: voters.length, isLowerBound: hasUnseenLog && count < voters.length };
+}
+
 /** Returns whether an event is an outcome that still holds. */
 function isOutcome(narration: KnownNarration, event: TimelineEvent): boolean {
   if (event.kind === 'elected') return event.untilMs === null;
@@ -149,7 +155,7 @@ function describeCommand<Step extends string>(
 ): Progress | null {
   const { run, episode } = context;
   const [text, { wording }, { narration }] = [logText.value, run.text, run.state];
-  const { voters, needed } = run.quorum;
+  const { needed } = run.quorum;
   const last = narration.events.findLast(
     (event) => event.seenMs >= episode.sinceMs && isOutcome(narration, event),
   );
@@ -188,7 +194,7 @@ function describeCommand<Step extends string>(
       explainDetour(run, entry),
       explainDelay(context, entry) ??
         (isRetry ? wording.committedOnRetry : explainOrder(run, entry)) ??
-        wording.committedWhy(holders, voters.length, needed),
+        wording.committedWhy(toCopies(run, holders), needed),
       duplicate?.kind === 'deduplicated' ? text.deduplicatedWhy(quoteUserText(duplicate.entry.text)) : '',
     ),
   };
@@ -200,7 +206,7 @@ function describePending<Step extends string>(
 ): Progress {
   const { run } = context;
   const [text, { wording }, { narration }] = [logText.value, run.text, run.state];
-  const { voters, needed } = run.quorum;
+  const { needed } = run.quorum;
   const [value, submission] = [quoteUserText(command.text), describeSubmission(run, command)];
   if (leader !== undefined) {
     if (leader === findAwaitedLeader(context, { ...command, seenMs }))
@@ -212,7 +218,7 @@ function describePending<Step extends string>(
           text: text.stuck(value),
           why: text.stuckWhy(run.name(leader), wording.epochLabel(ledEpoch)),
         }
-      : { stage: 'working', text: submission, why: wording.notCommittedWhy(votes, voters.length, needed) };
+      : { stage: 'working', text: submission, why: wording.notCommittedWhy(toCopies(run, votes), needed) };
   }
   const countdown = run.nowMs - seenMs > overdueMs ? (describeCountdown(context) ?? '') : '';
   const wait = describeFailingLeader(context) ?? {
