@@ -358,15 +358,15 @@ test('the teacher saves a lesson’s recording, and the answers to unfinished po
 test('a lesson draws its nodes before it has reached its first step @full', async ({ context, server }) => {
   const voters = names.slice(0, 3);
   const { page } = getHostTab(await openRoom(context, server.url, voters));
-  await pickLesson(page, electionRestriction);
   const hasDrawn = await page.evaluateHandle((expected) => {
     const result = { value: false };
     new MutationObserver(() => {
       const text = document.querySelector('.scene:has(> [role=status]) svg')?.textContent ?? '';
       result.value ||= expected.every((name) => text.includes(name));
-    }).observe(document.body, { subtree: true, childList: true });
+    }).observe(document.body, { subtree: true, childList: true, characterData: true });
     return result;
   }, voters);
+  await pickLesson(page, electionRestriction);
   await advanceTo(page, 1);
   expect(await hasDrawn.jsonValue()).toEqual({ value: true });
 });
