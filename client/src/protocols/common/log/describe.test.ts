@@ -56,6 +56,26 @@ test('reports a commit of the episode, with at least a quorum of copies, but not
   expect(narrate({ ...narration, events }, 'raft', 1)).toMatch(/^n1 is the leader/);
 });
 
+test('pbft: a committed command is not pending when a primary proposes it again', () => {
+  const slot = {
+    sequence: 4,
+    phase: 'pre-prepared',
+    epoch: 5,
+    prepares: 1,
+    commits: 0,
+    digest: 'a',
+    isNull: false,
+  } as const;
+  const slots = { low: 0, high: 16, executed: 3, last: 4, quorum: 2, shown: [slot] };
+  const state = { role: 'backup', epoch: 5, leader: 'n1', slots };
+  const nodeTable = createNodeTable({ n1: { ...state, role: 'primary' }, n2: state, n3: state });
+  const proposal = { ...slot, commands: [entry], acceptedBy: new Set(voters), seenMs: 0 };
+  const narration = { ...emptyNarration, nodeTable, proposals: new Map([['5/4/a', proposal]]) };
+  expect(narrate(narration, 'pbft')).toMatch(/^n3 submitted/);
+  const committed = new Map([[entry.index, entry]]);
+  expect(narrate({ ...narration, committed }, 'pbft')).toMatch(/^n1 is the primary/);
+});
+
 test.each([
   ['raft', 'pre-candidate', /^n2 .*pre-vote/i],
   ['multi-paxos', 'preparing', /^Phase 1: n2/],

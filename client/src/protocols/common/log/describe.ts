@@ -109,8 +109,6 @@ function findPending(
   narration: KnownNarration,
 ): Pending | undefined {
   const inLogs = [...narration.uncommitted.values()].flatMap((entry) => {
-    // A later leader may have committed the same command.
-    if (hasCommitted(narration, entry)) return [];
     const leader = listClaimants(narration.nodeTable).find((node) => {
       const observation = narration.nodeTable.get(node)?.observation;
       return observation && observation.commitIndex < entry.index && hasLogEntry(observation, entry);
@@ -119,7 +117,10 @@ function findPending(
       ? []
       : { command: entry, seenMs: entry.seenMs, votes: countHolders(narration, entry), leader };
   });
-  return rules.findCommandsInVoting?.(narration).at(-1) ?? inLogs.at(-1);
+  // A request can have several entries or proposals, and is no longer pending once any of them has committed.
+  return [...inLogs, ...(rules.findCommandsInVoting?.(narration) ?? [])].findLast(
+    ({ command }) => !hasCommitted(narration, command),
+  );
 }
 
 function hasCommitted({ committed }: KnownNarration, command: SubmittedCommand): boolean {
