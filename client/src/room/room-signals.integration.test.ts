@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
+import { sendNodeCommand } from './api/async-commands.js';
 import { RoomSignals } from './room-signals.js';
 
 test('exposes the room’s state as reactive signals that heartbeats do not update', async () => {
@@ -41,6 +42,23 @@ test('exposes the room’s state as reactive signals that heartbeats do not upda
   const before = traceBatches;
   sim.advance(1_000);
   expect(traceBatches).toBe(before);
+});
+
+test('shows each change of the run in the document without waiting for the next refresh', async () => {
+  const sim = createSimulatedRoom(3, 1);
+  const { room, quorate } = sim.host;
+  const signals = new RoomSignals(quorate);
+  signals.follow(room);
+  const run = await sim.waitFor(quorate.start({ protocol: 'raft' }));
+  sim.advance(2_000);
+  for (const node of [sim.tab(1).id, sim.tab(2).id]) {
+    await sim.waitFor(quorate.byzantine.add(node, 'silent'));
+    await sim.waitFor(sendNodeCommand(room, node, { kind: 'reveal', run }));
+    sim.advanceUntil(() => room.info().byzantineNodes.some((each) => each.node === node && each.revealed));
+    expect(signals.info.value?.byzantineNodes).toContainEqual(
+      expect.objectContaining({ node, revealed: true }),
+    );
+  }
 });
 
 test('stops updating the reactive signals while the page is hidden, and catches up when it becomes visible', async () => {

@@ -23,7 +23,7 @@ const statusEveryMs = 250;
  * cause about a hundred updates per second.
  */
 const refreshEveryMs = (): number => 200;
-/** Number of consecutive updates about a lesson's or a lab's progress that need not wait for that interval. */
+/** Number of consecutive updates about the progress of a lesson, a lab or a run that need not wait for that interval. */
 const progressBurst = (): number => 16;
 
 /** Exposes a room's state as reactive signals for the UI, with updates throttled on the room's scheduler. */
@@ -157,13 +157,14 @@ function omitNoise(key: string, value: unknown): unknown {
   return key === 'roundTripMs' && typeof value === 'number' ? Math.floor(value / 10) : value;
 }
 
-/** Returns a value that changes with the progress of a lesson or a lab, and with the faults, which the screens read together with the nodes. */
+/** Returns a value that changes with the progress of a lesson or a lab, and with the run's entry, which the screens read together with the nodes. */
 function identifyProgress({ document, runInView }: Room): string {
   const { lesson, group, poll, speed } = document ?? {};
   return JSON.stringify([
     lesson && [lesson.status, lesson.scenes.length, lesson.view, poll?.phase, speed],
     group?.lab?.revision,
     group?.lesson,
-    runInView?.faults.map(({ id }) => id),
+    // The options never change within a run.
+    { ...runInView, options: null },
   ]);
 }

@@ -22,6 +22,10 @@ test.each(
       5_001_022,
       // A reopened page has never seen the log of a closed voter.
       7_000_048,
+      // A node has changed its Byzantine strategy while a page was closed.
+      7_000_310,
+      // A new primary proposes a request again, and the first proposal commits.
+      7_000_339,
       463201060,
       57223514,
       17547321,
