@@ -24,6 +24,8 @@ export class Ledger {
   readonly #departed = new Set<string>();
   /** The latest campaign of each server whose removal is committed, by run and node. It is 0 if there was none. */
   readonly #removed = new Map<string, number>();
+  /** The removed servers whose page was open while no online page knew of the removal, and has not learned of it since. */
+  readonly #uninformed = new Set<string>();
   readonly #answers: Acknowledged[] = [];
   /** The latest change of the protocol or the activity. */
   #choice: Acknowledged | null = null;
@@ -91,7 +93,7 @@ export class Ledger {
       const isReplaced = previous?.protocol === 'raft' && previous.id === before?.id && run?.turnover;
       if (isReplaced && !previous.servers.some((node) => this.#departed.has(node)))
         table.fail(`an arrival or a hand-over has erased the log of ${previous.id}`);
-      this.#checkRemovedServer(tab, offline.has(tab));
+      this.#checkRemovedServer(tab, offline);
       if (document?.groupWork?.assignment?.activity.kind !== 'lab' || document.group === undefined) continue;
       const { round = 1, solved = [] } = document.group.lab ?? {};
       const page = `${tab.id} ${serial}`;
@@ -103,9 +105,9 @@ export class Ledger {
 
   /**
    * Checks that a removed server starts no election before it is a voter again, because its term would depose the leader.
-   * One that has lost its Wi-Fi cannot know of its removal.
+   * It cannot know of its removal if it has lost its Wi-Fi, or if every page that knows is closed or has lost its Wi-Fi.
    */
-  #checkRemovedServer(tab: VirtualTab, isOffline: boolean): void {
+  #checkRemovedServer(tab: VirtualTab, offline: ReadonlyMap<VirtualTab, number>): void {
     const { room } = this.#table;
     const { run, nodes, voters, incoming } = tab.quorate.status();
     const own = getOwn(nodes, tab.id)?.observation;
@@ -120,7 +122,12 @@ export class Ledger {
     if (!isRetired && isAdded && [...voters, ...incoming].includes(tab.id)) this.#removed.delete(key);
     else if (isRetired || before !== undefined) {
       this.#removed.set(key, campaign);
-      if (before !== undefined && campaign > before && !isOffline)
+      const knows = ({ room: { run: known } }: VirtualTab): boolean =>
+        known?.id === run &&
+        (known.retired.includes(tab.id) || known.returned?.some(({ node }) => node === tab.id) === true);
+      if (knows(tab)) this.#uninformed.delete(key);
+      else if (!room.openTabs.some((each) => knows(each) && !offline.has(each))) this.#uninformed.add(key);
+      if (before !== undefined && campaign > before && !offline.has(tab) && !this.#uninformed.has(key))
         this.#table.fail(`${tab.name} campaigns after being removed`);
     }
   }
