@@ -24,6 +24,12 @@ export type GroupAssignment = {
   readonly paused: boolean;
   /** The round or step, from 1, to which the teacher last moved every group. `serial` increases each time. */
   readonly move: { readonly serial: number; readonly round: number } | null;
+  /** The free cluster that the author's group was running, with each member's latest change to it that the author had. */
+  readonly replaces?: {
+    readonly serial: number;
+    readonly group: number;
+    readonly changes: readonly { readonly by: string; readonly count: number }[];
+  };
   /** How often the removal of a member has restarted each group's document. The default is 0. */
   readonly generations?: readonly { readonly number: number; readonly generation: number }[];
   /** Where a group continues its lab if none of its members has the group's document any more. */

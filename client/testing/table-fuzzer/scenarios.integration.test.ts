@@ -277,3 +277,30 @@ describe('an absent person', () => {
     expect(await put(ada, 'tea')).toMatchObject({ ok: true });
   });
 });
+
+test.each([
+  ['is reported as lost if the other half of the table had changed the activity', true],
+  ['is not reported if the activity changes afterwards', false],
+])('a witnessed change of the protocol %s', async (_, isSplit) => {
+  const { room, ada, bo, cy, di, expectVoters } = await openTable(4);
+  const startLab = () => room.waitFor(ada.quorate.groups.start({ kind: 'lab', id: 'crash-raft' }));
+  expectVoters('Ada', 'Bo', 'Cy', 'Di');
+  room.advance(5_000);
+  if (isSplit) {
+    for (const tab of [cy, di]) tab.close();
+    await startLab();
+    for (const tab of [ada, bo]) tab.close();
+    for (const tab of [cy, di]) tab.open();
+    room.advance(10_000);
+  }
+  await room.waitFor(cy.quorate.groups.restart({ protocol: 'zab' }));
+  room.advance(10_000);
+  if (isSplit) ada.open();
+  else await startLab();
+  room.advance(10_000);
+  expect(cy.quorate.room().groupWork?.assignment?.activity.kind).toBe('lab');
+  const notified = room.openTabs.filter(({ quorate }) =>
+    quorate.room().rejectedUpdates.some(({ kind }) => kind === 'conflict'),
+  );
+  expect(notified.map(({ name }) => name)).toEqual(isSplit ? ['Cy'] : []);
+});

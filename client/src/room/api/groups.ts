@@ -7,6 +7,7 @@ import { canFormQuorum, findVoterSetWithoutMajority } from '../../api/majorities
 import { findGroupOf, formsStudyGroup } from '../../api/seating.js';
 import type {
   GroupActivity,
+  GroupAssignment,
   GroupLessonProgress,
   GroupsApi,
   LabProgress,
@@ -20,6 +21,7 @@ import {
   GroupAnswerSchema,
   isFreeCluster,
   listActiveServers,
+  type RoomDocument,
   requireGroupWork,
 } from '../state/index.js';
 import {
@@ -109,7 +111,13 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
     if (groups.length === 0) throw new QuorateError('no-group', 'No student has joined yet.');
     // Two teachers can start at once, so the serial number cannot come from the document's version.
     const serial = Math.floor(room.page.random() * 2 ** 32);
-    await this.#change('assign', { start: { serial, activity: checkActivity(given), groups } });
+    const start = {
+      serial,
+      activity: checkActivity(given),
+      groups,
+      ...describeReplaced(document, room.self),
+    };
+    await this.#change('assign', { start });
     await restartCrashedNodesForNewRun(room, []);
   }
 
@@ -225,6 +233,13 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
 /** Waits for the students who are just joining, because the number of groups depends on them. */
 function waitForArrivals(room: Room): Promise<void> {
   return waitUntil(room, () => !room.reachability.isAnyoneArriving, arrivalTimeoutMs);
+}
+
+/** Names the version of its own free cluster that a tab replaces, so that a member can see whether it had their changes. */
+function describeReplaced(document: RoomDocument, self: string): Pick<GroupAssignment, 'replaces'> {
+  const { group, groupWork, changes } = document;
+  if (!groupWork?.assignment || !group?.members.includes(self) || !isFreeCluster(document)) return {};
+  return { replaces: { serial: groupWork.assignment.serial, group: group.number, changes } };
 }
 
 function checkActivity(activity: GroupActivity): GroupActivity {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { createRunEntry, createSigner, openTestRoom, signChange } from '../../../../testing/room/fixtures.js';
+import { maxDocumentSigners } from '../document/bounded.js';
 import {
   findActiveRunForNode,
-  maxDocumentSigners,
   maxHiddenWords,
   maxRenamedTabs,
   type RoomDocument,

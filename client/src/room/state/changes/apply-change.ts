@@ -11,13 +11,13 @@ import { isHostOrCoHost } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { mapError, QuorateError } from '../../../api/error.js';
 import { checkFaultCount, listFaultNodes, requireProtocol, validateVoters } from '../../../api/validation.js';
+import { maxDocumentSigners } from '../document/bounded.js';
 import { findPendingBreakpoint, recordBreakpointHit, resumeRun } from '../document/breakpoints.js';
 import {
   type BreakpointEntry,
   countChangesBySigner,
   findActiveRun,
   isActivityTooLarge,
-  maxDocumentSigners,
   maxHiddenWords,
   maxRenamedTabs,
   type RoomDocument,

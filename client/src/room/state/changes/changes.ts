@@ -25,6 +25,7 @@ import {
   GroupListSchema,
   GroupNumberSchema,
   LabCheckpointSchema,
+  ReplacedClusterSchema,
   RoundSchema,
   SeatClaimSchema,
   SeatingSchema,
@@ -145,7 +146,12 @@ export const DocumentChangeSchema = v.variant('kind', [
   /** Starts an activity in every group, or ends it if `start` is null. */
   change('assign', {
     start: v.nullable(
-      v.object({ serial: CounterSchema, activity: GroupActivitySchema, groups: GroupListSchema }),
+      v.object({
+        serial: CounterSchema,
+        activity: GroupActivitySchema,
+        groups: GroupListSchema,
+        replaces: v.exactOptional(ReplacedClusterSchema),
+      }),
     ),
   }),
   change('pauseGroups', { paused: v.boolean() }),

@@ -13,11 +13,15 @@ export const groupReducers = {
   assign(document, { start }, { version, requester }) {
     const work = requireGroupWork(document);
     if (start === null) return { groupWork: { ...work, assignment: null } };
-    const { serial, activity } = start;
+    const { serial, activity, replaces } = start;
     // A study group's member who is not a co-host may choose the activity, but not who sits where.
     const { groups } = isHostOrCoHost(version.policy, requester) && !isSeatingFixed(work) ? start : work;
     return {
-      groupWork: { ...work, groups, assignment: { serial, activity, paused: false, move: null } },
+      groupWork: {
+        ...work,
+        groups,
+        assignment: { serial, activity, paused: false, move: null, ...(replaces && { replaces }) },
+      },
       runs: pruneRuns(stopRuns(document.runs)),
       poll: null,
       lesson: null,

@@ -15,3 +15,12 @@ export const NameSchema = textUpTo(64);
 /** At most as many nodes as a cluster has voters. */
 export const NodesSchema = listOf(NodeIdSchema, maxVoters);
 export const ReadonlyNodesSchema = readonlyListOf(NodeIdSchema, maxVoters);
+
+/** Maximum number of signers whose changes are counted: the host, the co-hosts and some former co-hosts. */
+export const maxDocumentSigners = 16;
+
+/** Validates the number of each signer's latest change that a version includes. */
+export const ChangeCountsSchema = listOf(
+  v.object({ by: NodeIdSchema, count: CounterSchema }),
+  maxDocumentSigners,
+);

@@ -13,7 +13,7 @@ import {
 } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import type { CurrentGroup, RoomInfo, SuggestedCommandValues } from '../../../api/types.js';
-import { listOf, NameSchema, ReadonlyNodesSchema } from './bounded.js';
+import { ChangeCountsSchema, listOf, NameSchema, ReadonlyNodesSchema } from './bounded.js';
 import { GroupWorkSchema } from './group-work.js';
 import { LessonSchema } from './lesson.js';
 import { PollSchema } from './poll.js';
@@ -153,8 +153,6 @@ export const studentPermissionLevels = ['nothing', 'own-node', 'everything'] as 
 
 /** Maximum number of tabs that the host and co-hosts can rename: one for each tab in a full room. */
 export const maxRenamedTabs = 128;
-/** Maximum number of signers whose changes are counted: the host, the co-hosts and some former co-hosts. */
-export const maxDocumentSigners = 16;
 
 /**
  * The room document: a versioned value that the whole room agrees on. The host and co-hosts sign it, and
@@ -175,7 +173,7 @@ export const RoomDocumentSchema = v.object({
    * For each signer (the host or a co-host), the number of its latest change that this version includes. The
    * signer detects from it that a change was overwritten.
    */
-  changes: listOf(v.object({ by: NodeIdSchema, count: CounterSchema }), maxDocumentSigners),
+  changes: ChangeCountsSchema,
   studentPermissions: v.picklist(studentPermissionLevels),
   names: listOf(v.object({ node: NodeIdSchema, name: DisplayNameSchema }), maxRenamedTabs),
   admission: AdmissionRulesSchema,
@@ -268,7 +266,10 @@ export function getRoomSettings(document: RoomDocument | null) {
 }
 
 /** Returns the number of the latest change by `signer` that the document includes, or 0. */
-export function countChangesBySigner(document: Pick<RoomDocument, 'changes'>, signer: NodeId): number {
+export function countChangesBySigner(
+  document: { readonly changes: Readonly<RoomDocument['changes']> },
+  signer: NodeId,
+): number {
   return document.changes.find(({ by }) => by === signer)?.count ?? 0;
 }
 

@@ -2,7 +2,7 @@ import { CounterSchema } from '@quorate/protocols/core';
 import { NodeIdSchema, signalingLimits } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { maxGroupMembers, maxGroups } from '../../../api/seating.js';
-import { oneUpTo, readonlyListOf, textUpTo } from './bounded.js';
+import { ChangeCountsSchema, oneUpTo, readonlyListOf, textUpTo } from './bounded.js';
 import { LabProgressSchema } from './lab.js';
 import { WordingSchema } from './lesson.js';
 
@@ -68,11 +68,17 @@ export const LabCheckpointSchema = v.pick(LabProgressSchema, [
 
 const GenerationSchema = v.object({ number: GroupNumberSchema, generation: CounterSchema });
 const GroupCheckpointSchema = v.object({ ...LabCheckpointSchema.entries, number: GroupNumberSchema });
+export const ReplacedClusterSchema = v.object({
+  serial: CounterSchema,
+  group: GroupNumberSchema,
+  changes: v.pipe(ChangeCountsSchema, v.readonly()),
+});
 const AssignmentSchema = v.object({
   serial: CounterSchema,
   activity: GroupActivitySchema,
   paused: v.boolean(),
   move: v.nullable(v.object({ serial: CounterSchema, round: RoundSchema })),
+  replaces: v.exactOptional(ReplacedClusterSchema),
   generations: v.exactOptional(readonlyListOf(GenerationSchema, maxGroups)),
   checkpoints: v.exactOptional(readonlyListOf(GroupCheckpointSchema, maxGroups)),
 });

@@ -1,11 +1,12 @@
 import { KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
 import type { RoomPolicy } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
-import type { RejectedRoomUpdate } from '../../../api/types.js';
+import type { GroupAssignment, RejectedRoomUpdate } from '../../../api/types.js';
 import { Listeners, type SignatureVerifier } from '../../../net/index.js';
 import { getPrecondition, isAutomaticKind, isControl } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
 import { createPermissionDeniedError, isController } from '../changes/permissions.js';
+import { countChangesBySigner } from '../document/document.js';
 import type { GroupKey } from '../document/group-document.js';
 import { createSigningError, type RoomDocumentVersion, type Signer } from '../document/signed.js';
 import type { DoneCallback } from '../done-callback.js';
@@ -178,12 +179,21 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     if (this.#author !== null) this.#author.hasUnsharedControl = false;
   }
 
-  /** Makes the pending controls lapse, because this tab now follows another document. `by` has changed the activity, if anyone has. */
-  close(by: NodeId | null): void {
+  /**
+   * Makes the pending controls lapse, because this tab now follows another document. `by` has signed the version that
+   * changes the activity, if one does. `replaced` is the version of this document that the change was made against.
+   */
+  close(by: NodeId | null, replaced?: GroupAssignment['replaces']): void {
+    const { self } = this.options;
     this.#isClosed = true;
     this.#author?.refuseUnwitnessed(createLapsedError());
-    if (this.#author?.hasUnsharedControl && by !== null && by !== this.options.self)
-      this.#lost.emit('conflict', by, 'The group had moved on to another activity.');
+    // A witness may have missed the new activity too, so it does not show that a change came first.
+    const isLost =
+      replaced === undefined
+        ? this.#author?.hasUnsharedControl && by !== self
+        : (this.#own.listAfter(countChangesBySigner(replaced, self))?.some((own) => !own.isAutomatic) ??
+          true);
+    if (isLost && by !== null) this.#lost.emit('conflict', by, 'The group had moved on to another activity.');
   }
 
   /** Returns the precondition of a change that is requested now. */

@@ -175,7 +175,11 @@ export class RoomDocuments {
       const history = [...this.#history, ...visited];
       this.group =
         key && this.#follow(new GroupDocumentReplica(this.#options, room, key, history, this.records));
-      replaced?.close(key?.assignment === replaced.key.assignment ? null : room.signer);
+      const seen = assignment?.replaces;
+      replaced?.close(
+        key?.assignment === replaced.key.assignment ? null : room.signer,
+        seen?.serial === replaced.key.assignment && seen.group === replaced.key.number ? seen : undefined,
+      );
     }
     this.#isMember = this.groupOf(this.#options.self) !== null;
     if (this.group !== null) {
