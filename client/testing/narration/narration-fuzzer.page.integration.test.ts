@@ -26,6 +26,8 @@ test.each(
       7_000_310,
       // A new primary proposes a request again, and the first proposal commits.
       7_000_339,
+      // One replica has left the view of a crashed primary, and no request is pending.
+      9_000_029,
       463201060,
       57223514,
       17547321,

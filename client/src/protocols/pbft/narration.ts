@@ -10,7 +10,7 @@ import type { TraceRules } from '../../cluster/state/trace-rules.js';
 import { findLatestLedEpoch } from '../../room/observation/index.js';
 import type { CommandInVoting } from '../common/log/headline-rules.js';
 import type { NarratedRun } from '../protocol-view.js';
-import { sequencesText } from './text.js';
+import { pbftText, sequencesText } from './text.js';
 
 /** Names the replicas that have started a view change without the others. Returns null if there are none. */
 export function describeLoneViewChange({
@@ -25,6 +25,19 @@ export function describeLoneViewChange({
   const text = sequencesText.value;
   const names = alone.some((id) => id === self) ? null : alone.map(name);
   return text.loneViewChange(names);
+}
+
+/**
+ * Says what a view change waits for if no other replica will join it. One joins when its own timer expires, or when
+ * f + 1 others have asked (PBFT paper, section 4.5.2). Returns null if either can happen without a new request.
+ */
+export function explainStalledViewChange({ state, quorum: { voters, needed } }: NarratedRun): string | null {
+  const running = listCurrentStates(state.narration);
+  const changing = running.filter(([, { role }]) => role === 'view-change');
+  const hasTimer = running.some(
+    ([node, { role }]) => role === 'backup' && state.nodes.get(node)?.timers['view'],
+  );
+  return hasTimer || changing.length > voters.length - needed ? null : pbftText.value.noLeaderWhy;
 }
 
 /**

@@ -6,7 +6,12 @@ import { findNodesInRole, type LeaderChange } from '../common/log/headline-rules
 import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
 import { pbftFigure } from './figure.js';
-import { computePbftPrepareProgress, describeLoneViewChange, logPhaseChange } from './narration.js';
+import {
+  computePbftPrepareProgress,
+  describeLoneViewChange,
+  explainStalledViewChange,
+  logPhaseChange,
+} from './narration.js';
 import { pbftText } from './text.js';
 
 function findLeaderChange(
@@ -44,6 +49,7 @@ export const pbftView: ProtocolView = createLogView({
     findCommandsInVoting: computePbftPrepareProgress,
     findTimeoutMs: ({ timers, observation }) =>
       observation?.role === 'primary' ? undefined : timers['view']?.dueMs,
-    explainLeadership: (run, _, step) => (step === undefined ? describeLoneViewChange(run) : null),
+    explainLeadership: (run, _, step) =>
+      step === undefined ? describeLoneViewChange(run) : explainStalledViewChange(run),
   },
 });
