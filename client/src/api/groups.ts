@@ -24,7 +24,7 @@ export type GroupAssignment = {
   readonly paused: boolean;
   /** The round or step, from 1, to which the teacher last moved every group. `serial` increases each time. */
   readonly move: { readonly serial: number; readonly round: number } | null;
-  /** The free cluster that the author's group was running, with each member's latest change to it that the author had. */
+  /** The latest free cluster of the author's group, with each member's latest change to it that the author had. */
   readonly replaces?: {
     readonly serial: number;
     readonly group: number;
@@ -212,7 +212,7 @@ export interface GroupsApi {
   /** Replaces the current group's run with a new run of a protocol, by default the assigned one. */
   restart(choice?: { readonly protocol: string; readonly options?: unknown }): Promise<void>;
   /**
-   * Takes an absent member out of the voters of the current group's free cluster, until that member returns. Without a
+   * Takes an absent person out of the voters of the current group's free cluster, until that person returns. Without a
    * quorum, or under a protocol with fixed members, this starts a new run.
    */
   continueWithout(member: string): Promise<void>;

@@ -305,6 +305,31 @@ test.each(['the holder', 'a friend'])(
   },
 );
 
+test('a table continues without a voter whose seat a stale host’s version has dropped', async () => {
+  const { room, ada, bo, cy, di, ed, handOver, put, expectVoters } = await openUsedTable(3);
+  await handOver(ada);
+  di.open();
+  expectVoters('Bo', 'Cy', 'Di');
+  await handOver(bo, cy);
+  expectVoters('Di', 'spare', 'spare', 'spare');
+  // The host appoints a newcomer without having seen Di, and that version outranks the one with Di's seat.
+  di.close();
+  room.advance(60_000);
+  ada.open();
+  ed.open();
+  room.advanceUntil(() => ada.room.admission.policy.coHostList.coHosts.includes(ed.id), 60_000);
+  // With more witnessed controls, it does not take the loser's seating either.
+  for (const name of ['Eddie', 'Edward', 'Ted', 'Ed'])
+    await room.waitFor(ada.quorate.members.rename(ed.id, name));
+  cy.open();
+  room.advance(40_000);
+  expect(ada.quorate.status().voters).toContain(di.id);
+  expect(ada.quorate.room().group?.members).not.toContain(di.id);
+  await room.waitFor(ada.quorate.groups.continueWithout(di.id));
+  expectVoters('Ada', 'Cy', 'Ed');
+  expect(await put(ed, 'tea')).toMatchObject({ ok: true });
+});
+
 test('spares stop again when the friend whom they have replaced returns', async () => {
   const { cy, handOver, expectVoters } = await openUsedTable(3);
   for (let i = 0; i < 2; i++) {

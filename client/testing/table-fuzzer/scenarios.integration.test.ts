@@ -304,3 +304,23 @@ test.each([
   );
   expect(notified.map(({ name }) => name)).toEqual(isSplit ? ['Cy'] : []);
 });
+
+test('a witnessed change of the protocol is reported as lost if the other half of the table had been to a lab and back', async () => {
+  const { room, ada, bo, cy, di, expectVoters } = await openTable(4);
+  expectVoters('Ada', 'Bo', 'Cy', 'Di');
+  for (const tab of [cy, di]) tab.close();
+  for (const activity of [{ kind: 'lab', id: 'crash-raft' } as const, raftActivity])
+    await room.waitFor(ada.quorate.groups.start(activity));
+  for (const tab of [ada, bo]) tab.close();
+  for (const tab of [cy, di]) tab.open();
+  room.advance(10_000);
+  await room.waitFor(cy.quorate.groups.restart({ protocol: 'zab' }));
+  room.advance(10_000);
+  ada.open();
+  room.advance(10_000);
+  expect(cy.quorate.status().protocol).toBe('raft');
+  const notified = room.openTabs.filter(({ quorate }) =>
+    quorate.room().rejectedUpdates.some(({ kind }) => kind === 'conflict'),
+  );
+  expect(notified.map(({ name }) => name)).toEqual(['Cy']);
+});

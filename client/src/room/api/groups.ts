@@ -151,7 +151,9 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
 
   async continueWithout(given: string): Promise<void> {
     const { room, document, run } = this.#preconditions.requireRunControl();
-    if (!isFreeCluster(document) || !document.group?.members.includes(given))
+    // A conflict can drop the seat of a voter.
+    const people = [...(document.group?.members ?? []), ...listActiveServers(run)];
+    if (!isFreeCluster(document) || !people.includes(given) || findSpare(document, given))
       throw new QuorateError('unknown-node', `${String(given)} is not a member of a group’s free cluster.`);
     if (room.isResponding(given)) throw new QuorateError('not-allowed', 'That member is present.');
     const hasQuorum =
@@ -235,11 +237,14 @@ function waitForArrivals(room: Room): Promise<void> {
   return waitUntil(room, () => !room.reachability.isAnyoneArriving, arrivalTimeoutMs);
 }
 
-/** Names the version of its own free cluster that a tab replaces, so that a member can see whether it had their changes. */
+/** Names this tab's version of its group's latest free cluster, so that a member can see whether it had their changes. */
 function describeReplaced(document: RoomDocument, self: string): Pick<GroupAssignment, 'replaces'> {
   const { group, groupWork, changes } = document;
-  if (!groupWork?.assignment || !group?.members.includes(self) || !isFreeCluster(document)) return {};
-  return { replaces: { serial: groupWork.assignment.serial, group: group.number, changes } };
+  if (!groupWork?.assignment || !group?.members.includes(self)) return {};
+  // A member who has missed a whole lab or lesson is still in the free cluster that preceded it.
+  const { serial, replaces: earlier } = groupWork.assignment;
+  const replaces = isFreeCluster(document) ? { serial, group: group.number, changes } : earlier;
+  return replaces ? { replaces } : {};
 }
 
 function checkActivity(activity: GroupActivity): GroupActivity {

@@ -49,9 +49,10 @@ export function continueWithout({ id, name }: Pick<Member, 'id' | 'name'>): Acti
     label: () => membershipText.value.continueWithout(name),
     isAvailable: ({ cluster, room, roster }) => {
       const tab = roster.tab(id);
-      const isSeated =
-        getCurrentGroup(room)?.members.includes(id) && !getRoomInfo(room)?.excluded.includes(id);
-      return canControl(cluster) && isSeated === true && !(tab && isTabResponding(tab));
+      // A conflict can drop the seat of a voter.
+      const people = [...(getCurrentGroup(room)?.members ?? []), ...cluster.status.value.voters];
+      const isAwaited = people.includes(id) && !tab?.holder && !getRoomInfo(room)?.excluded.includes(id);
+      return canControl(cluster) && isAwaited && !(tab && isTabResponding(tab));
     },
     perform: controlRoom(({ groups }) => groups.continueWithout(id)),
   };
