@@ -28,6 +28,8 @@ test.each(
       7_000_339,
       // One replica has left the view of a crashed primary, and no request is pending.
       9_000_029,
+      // A page that lacks the sender's trace has delivered a copy that a relay has altered.
+      9_000_177,
       463201060,
       57223514,
       17547321,

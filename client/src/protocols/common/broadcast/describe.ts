@@ -42,8 +42,8 @@ export function describeBroadcast(
     return { stage: 'idle', text: isKnown ? text.nothing : text.prompt, why: text.nothingWhy };
   }
   const { origin, originIncarnation, deliveredBy } = broadcast;
-  // Until a Byzantine sender has reported the original, the known copy may be an altered one.
-  if (run.isKnownByzantine(origin) && isRunning(state, origin) && !deliveredBy.has(origin)) return null;
+  // Until the sender has reported the original, the known copy may be one that a Byzantine sender or relay has altered.
+  if (nodes.some(run.isKnownByzantine) && isRunning(state, origin) && !deliveredBy.has(origin)) return null;
   const missing = nodes.filter(
     (node) => node !== origin && !deliveredBy.has(node) && nodeTable.get(node)?.kind !== 'gone',
   );
