@@ -149,7 +149,7 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A room document takes effect only after its signatures are verified.',
     edits: [
       {
-        file: 'room/state/replication/version-inbox',
+        file: 'room/state/replication/receiving-replica',
         find: 'if (!isValid) return',
         replace: 'if (false) return',
       },
@@ -162,8 +162,8 @@ export const roomMutants: readonly BaseMutant[] = [
     description: 'A room document that is older than the current one is ignored.',
     edits: [
       {
-        file: 'room/state/replication/version-inbox',
-        find: 'if (latest === null || compare(version, latest) > 0)',
+        file: 'room/state/replication/receiving-replica',
+        find: 'if (latest === null || this.compare(version, latest) > 0)',
         replace: 'if (latest !== version)',
       },
     ],

@@ -113,6 +113,6 @@ export {
   proposalTimeoutMs,
   type Witnesses,
 } from './replication/proposal.js';
+export { propagationMs } from './replication/receiving-replica.js';
 export { RoomDocuments } from './replication/room-documents.js';
-export { propagationMs } from './replication/version-inbox.js';
 export type { Saver } from './saver.js';

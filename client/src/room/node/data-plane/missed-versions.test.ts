@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
-import { VersionInbox } from '../../state/replication/version-inbox.js';
+import { ReceivingReplica } from '../../state/replication/receiving-replica.js';
 
 test('a paused node that misses a resume still reports the next pause', async () => {
   const sim = createSimulatedRoom(3, 1, { isFast: true });
@@ -11,7 +11,7 @@ test('a paused node that misses a resume still reports the next pause', async ()
   sim.advance(2_000);
   const { traceCursor } = quorate.status();
 
-  const ignoreVersions = vi.spyOn(VersionInbox.prototype, 'offer').mockReturnValue();
+  const ignoreVersions = vi.spyOn(ReceivingReplica.prototype, 'offer').mockReturnValue();
   try {
     await sim.waitFor(quorate.resume());
     sim.advance(100);

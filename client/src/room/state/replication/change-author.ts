@@ -19,7 +19,7 @@ import type { RoomDocumentVersion } from '../document/signed.js';
 import { catchQuorateError, type DoneCallback } from '../done-callback.js';
 import type { OwnChange, OwnChanges } from './own-changes.js';
 import { createLapsedError, createUnconfirmedError, proposalTimeoutMs, type Witnesses } from './proposal.js';
-import type { AnyVersion, VersionHolder } from './version.js';
+import type { AnyVersion } from './receiving-replica.js';
 
 /** Maximum number of queued changes per requesting tab. */
 const maxQueuedChanges = 64;
@@ -44,13 +44,16 @@ export type Intent = Omit<OwnChange, 'number' | 'change'> & {
   readonly isRepeat: boolean;
 };
 
-type Dependencies<Version extends AnyVersion> = VersionHolder<Version> & {
+type Dependencies<Version extends AnyVersion> = {
   readonly self: NodeId;
   readonly own: OwnChanges;
   readonly witnesses: Witnesses;
   readonly admission?: { readonly policy: RoomPolicy };
+  readonly key: GroupKey | null;
   isClosed(): boolean;
-  key(): GroupKey | null;
+  current(): Version | null;
+  compare(a: Version, b: Version): number;
+  adopt(version: Version): void;
   dateMs(): number;
   combine(version: Version): RoomDocumentVersion;
   /** Signs a version that outranks `base` and that other tabs will accept, or fails. */
@@ -167,7 +170,7 @@ export class ChangeAuthor<Version extends AnyVersion> {
       return new QuorateError('busy', 'The change kept conflicting with other changes. Try again.');
     request.attemptsLeft -= 1;
     const mayOutrank = isWitnessed || changesAdmission(change) || change.kind === 'appoint';
-    const base = key() === null && mayOutrank ? applyNewerRules(whole, admission?.policy) : whole;
+    const base = key === null && mayOutrank ? applyNewerRules(whole, admission?.policy) : whole;
     const applied = catchQuorateError(() => applyDocumentChange(base, change, self, dateMs(), by));
     // A durable change applies to any version the first time. The reducer's error, if any, is the more precise one.
     if (applied instanceof QuorateError || !(isControl(change) || request.isRepeat)) return applied;
@@ -188,7 +191,7 @@ export class ChangeAuthor<Version extends AnyVersion> {
     const isOutdated = (): boolean => current() !== base || isClosed();
     const { deadlineMs } = request;
     const signed = isSent ? version.signed : null;
-    witnesses.propose({ key: key(), base: base.digest, signed, isOutdated, deadlineMs }, (outcome) => {
+    witnesses.propose({ key, base: base.digest, signed, isOutdated, deadlineMs }, (outcome) => {
       const isCurrent = isSent
         ? compare(version, current() ?? base) >= 0
         : !isOutdated() && witnesses.now() < deadlineMs;
@@ -222,7 +225,7 @@ export class ChangeAuthor<Version extends AnyVersion> {
         queued.precondition = getPrecondition(after, queued.change);
     // A subscriber that throws must not block later changes, such as a removal.
     try {
-      if (compare(version, current() ?? base) >= 0) adopt(version, true);
+      if (compare(version, current() ?? base) >= 0) adopt(version);
     } finally {
       done(null);
     }

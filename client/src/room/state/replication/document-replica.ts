@@ -1,7 +1,7 @@
 import { KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
 import type { RoomPolicy } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
-import type { GroupAssignment, RejectedRoomUpdate } from '../../../api/types.js';
+import type { GroupAssignment } from '../../../api/types.js';
 import { Listeners, type SignatureVerifier } from '../../../net/index.js';
 import { getPrecondition, isAutomaticKind, isControl } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
@@ -10,7 +10,6 @@ import { countChangesBySigner } from '../document/document.js';
 import type { GroupKey } from '../document/group-document.js';
 import { createSigningError, type RoomDocumentVersion, type Signer } from '../document/signed.js';
 import type { DoneCallback } from '../done-callback.js';
-import { CountedLog } from '../rejections.js';
 import type { ChangeAuthor, ChangeLoader, Intent, NextVersion } from './change-author.js';
 import {
   type LostChange,
@@ -20,11 +19,8 @@ import {
   type StoredChanges,
 } from './own-changes.js';
 import { createLapsedError, createUnconfirmedError, proposalTimeoutMs, type Witnesses } from './proposal.js';
-import type { AnyVersion, Signed, VersionHolder } from './version.js';
-import { VersionInbox } from './version-inbox.js';
+import { type AnyVersion, ReceivingReplica } from './receiving-replica.js';
 
-/** Maximum number of rejected versions and changes that are remembered. */
-const maxRejections = 32;
 /** The rate limit on the durable changes that a student may request. Every one is broadcast to the whole room. */
 const studentChangeLimits = { burst: 32, perSecond: 1 } as const;
 /** The rate limit on repeating changes that one signer has overwritten. It could otherwise make this tab flood its peers. */
@@ -57,76 +53,36 @@ export type ChangeOptions = {
 
 /**
  * This tab's replica of a signed document: the room's or a group's. It holds the highest version that it has
- * received (`VersionInbox`) or signed (`ChangeAuthor`).
+ * received (`ReceivingReplica`) or signed (`ChangeAuthor`).
  *
  * Two versions conflict if they follow the same one. The higher version wins as a whole, in every tab. Each change of
  * this tab that the winner lacks is then made again, or else reported as lost (`#recover`). `changeRules` decides which.
  */
-export abstract class DocumentReplica<Version extends AnyVersion> {
+export abstract class DocumentReplica<Version extends AnyVersion> extends ReceivingReplica<Version> {
   readonly #adopted = new Listeners<[version: Version, mustBroadcast: boolean]>();
-  readonly #rejected = new Listeners<[from: NodeId, code: RejectedRoomUpdate['kind'], message: string]>();
   readonly #lost = new Listeners<[kind: 'conflict' | 'lost', by: NodeId, message: string]>();
   /** Subscribes to versions that take effect. `mustBroadcast` is true if other tabs may not have received one. */
   readonly onVersion = this.#adopted.add;
-  readonly onRejected = this.#rejected.add;
   /** Subscribes to the loss of this tab's acknowledged changes. `by` has signed the version that lacks them. */
   readonly onLost = this.#lost.add;
   /** The group whose document this is, or null for the room's. */
   abstract readonly key: GroupKey | null;
   protected readonly options: ReplicaOptions;
-  readonly #inbox: VersionInbox<Version>;
   readonly #own: OwnChanges;
-  readonly #log = new CountedLog<Omit<RejectedRoomUpdate, 'count'>>(maxRejections);
   readonly #studentChanges = new KeyedTokenBuckets(studentChangeLimits);
   readonly #repetitions = new KeyedTokenBuckets(repetitionLimits);
-  readonly #holder: VersionHolder<Version> = {
-    current: () => this.#version,
-    compare: (a, b) => this.compare(a, b),
-    adopt: (next, mustBroadcast) => this.#adopt(next, mustBroadcast),
-  };
   /** Null until this tab first makes a change. */
   #author: ChangeAuthor<Version> | null = null;
   #isClosed = false;
-  #version: Version | null;
-  #adoptedAtMs: number;
 
   constructor(options: ReplicaOptions, version: Version | null, changes: StoredChanges) {
+    super(version, options);
     this.options = options;
     this.#own = new OwnChanges(changes);
-    this.#version = version;
-    this.#adoptedAtMs = options.dateMs();
-    this.#inbox = new VersionInbox({
-      ...this.#holder,
-      dateMs: options.dateMs,
-      adoptedAtMs: () => this.#adoptedAtMs,
-      decode: (from, signed) => this.decode(from, signed),
-      verify: (received, done) => this.verify(received, options.verify, done),
-      findRestoration: (outranked, winner) => {
-        // This tab has abandoned any proposal of its own that it has not adopted.
-        const changes = outranked.signer === options.self ? [] : this.#findRestoration(outranked, winner);
-        return changes.length > 0 ? () => this.#recover(changes, outranked) : null;
-      },
-      onRefused: (from, kind, message) => {
-        this.note(kind, from, message);
-        this.#rejected.emit(from, kind, message);
-      },
-    });
   }
 
-  /** Returns a positive number if `a` takes precedence over `b`. */
-  protected abstract compare(a: Version, b: Version): number;
-  protected abstract verify(
-    version: Version,
-    verify: SignatureVerifier,
-    done: (isValid: boolean) => void,
-  ): void;
   /** Returns the version as a whole room document, to which permissions and changes apply. */
   protected abstract combine(version: Version): RoomDocumentVersion;
-  /**
-   * Decodes a version and runs the checks that need no signature verification. Returns null or throws
-   * `InvalidDocumentVersionError` if it is not acceptable.
-   */
-  protected abstract decode(from: NodeId, signed: Signed<Version>): Version | null;
   /** Signs the version that follows `base`. Calls `done` with null if the browser fails to sign it. */
   protected abstract sign(
     signer: Signer,
@@ -145,29 +101,16 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     ownSince: readonly OwnChange[] | null,
   ): DocumentChange[];
 
-  get version(): Version | null {
-    return this.#version;
-  }
-
   get storedChanges(): StoredChanges {
     return this.#own.stored;
   }
 
-  get rejectedUpdates(): readonly RejectedRoomUpdate[] {
-    return this.#log.entries;
-  }
-
-  readonly offer: VersionInbox<Version>['offer'] = (...given) => this.#inbox.offer(...given);
-  readonly whenSettled = (done: () => void): void => this.#inbox.whenSettled(done);
-  readonly forget = (peer: NodeId): void => this.#inbox.forget(peer);
-  protected readonly refuse: VersionInbox<Version>['refuse'] = (...given) => this.#inbox.refuse(...given);
-
   /** Calls `done` once this tab has a witness's version. That may be a newer one than it had. */
   confirm(done: DoneCallback): void {
     const { witnesses } = this.options;
-    const base = this.#version;
+    const base = this.version;
     if (base === null || witnesses.isSoleSigner()) return done(null);
-    const isOutdated = (): boolean => this.#version !== base || this.#isClosed;
+    const isOutdated = (): boolean => this.version !== base || this.#isClosed;
     const deadlineMs = witnesses.now() + proposalTimeoutMs;
     witnesses.propose({ key: this.key, base: base.digest, signed: null, deadlineMs, isOutdated }, (outcome) =>
       done(outcome === 'unanswered' ? createUnconfirmedError() : this.#isClosed ? createLapsedError() : null),
@@ -198,7 +141,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
 
   /** Returns the precondition of a change that is requested now. */
   getPrecondition(change: DocumentChange): string {
-    return this.#version === null ? '' : getPrecondition(this.combine(this.#version).document, change);
+    return this.version === null ? '' : getPrecondition(this.combine(this.version).document, change);
   }
 
   /**
@@ -211,17 +154,11 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     const isLimited =
       !isControl(change) &&
       change.kind !== 'breakpointHit' &&
-      !isController(this.#version && this.combine(this.#version), by);
+      !isController(this.version && this.combine(this.version), by);
     if (isLimited && !this.#studentChanges.tryConsume(by, dateMs()))
       return done(new QuorateError('busy', 'Too many requests from this tab. Try again in a few seconds.'));
     const { precondition = this.getPrecondition(change), isAutomatic = isAutomaticKind(change) } = options;
     this.#make({ change, by, precondition, isAutomatic, isRepeat: false, atMs: witnesses.now() }, done);
-  }
-
-  /** Adds an entry to `rejectedUpdates`. */
-  note(kind: RejectedRoomUpdate['kind'], from: NodeId, message: string): void {
-    this.#log.add({ kind, from, message, atMs: this.options.dateMs() });
-    this.options.changed.emit();
   }
 
   #make(intent: Intent, done: DoneCallback): void {
@@ -230,10 +167,12 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       if (Author instanceof QuorateError) return done(Author);
       this.#author ??= new Author({
         ...this.options,
-        ...this.#holder,
         own: this.#own,
+        key: this.key,
         isClosed: () => this.#isClosed,
-        key: () => this.key,
+        current: () => this.version,
+        compare: (a, b) => this.compare(a, b),
+        adopt: (version) => this.adopt(version, true),
         combine: (held) => this.combine(held),
         sign: (...given) => this.#signAcceptable(...given),
       });
@@ -253,10 +192,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
     });
   }
 
-  #adopt(version: Version, mustBroadcast: boolean): void {
-    const replaced = this.#version;
-    this.#version = version;
-    this.#adoptedAtMs = this.options.dateMs();
+  protected override onAdopted(version: Version, replaced: Version | null, mustBroadcast: boolean): void {
     const lost = replaced === null || this.options.signer === null ? [] : this.#takeLost(replaced, version);
     this.#adopted.emit(version, mustBroadcast);
     this.#recover(lost, version);
@@ -269,12 +205,19 @@ export abstract class DocumentReplica<Version extends AnyVersion> {
       this.#own.readCount(replaced.document, self),
       this.#own.readCount(winner.document, self),
     );
-    const restoration = this.#findRestoration(replaced, winner);
+    const restoration = this.#listRestoringChanges(replaced, winner);
     if (restoration.length === 0) return lost;
     return [...restoration, ...lost.filter(({ change }) => change !== null && !isControl(change))];
   }
 
-  #findRestoration(loser: Version, winner: Version): LostChange[] {
+  protected override findRestoration(outranked: Version, winner: Version): (() => void) | null {
+    // This tab has abandoned any proposal of its own that it has not adopted.
+    const changes =
+      outranked.signer === this.options.self ? [] : this.#listRestoringChanges(outranked, winner);
+    return changes.length > 0 ? () => this.#recover(changes, outranked) : null;
+  }
+
+  #listRestoringChanges(loser: Version, winner: Version): LostChange[] {
     const by = this.options.self;
     const ownSince = this.#own.listAfter(this.#own.readCount(loser.document, by));
     return (this.findMerge?.(loser, winner, ownSince) ?? []).map((change) => ({

@@ -1,6 +1,7 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { comparePolicies, signalingLimits } from '@quorate/runtime/wire';
 import { QuorateError } from '../../../api/error.js';
+import type { RejectedRoomUpdate } from '../../../api/types.js';
 import { changesAdmission } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
 import { listSigners } from '../changes/permissions.js';
@@ -15,9 +16,13 @@ import {
   type Signer,
   verifyDocumentSignatures,
 } from '../document/signed.js';
+import { CountedLog } from '../rejections.js';
 import type { NextVersion } from './change-author.js';
 import { DocumentReplica, type ReplicaOptions } from './document-replica.js';
 import type { OwnChange, StoredChanges } from './own-changes.js';
+
+/** Maximum number of rejected versions and changes that are remembered. */
+const maxRejections = 32;
 
 export type RoomDocumentReplicaOptions = ReplicaOptions & {
   /** The verified version that this tab loaded from disk, if any. */
@@ -28,6 +33,7 @@ export type RoomDocumentReplicaOptions = ReplicaOptions & {
 /** This tab's replica of the room document, which the host and co-hosts sign. */
 export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
   override readonly key = null;
+  readonly #log = new CountedLog<Omit<RejectedRoomUpdate, 'count'>>(maxRejections);
 
   constructor(options: RoomDocumentReplicaOptions) {
     const { self, stored, storedChanges = [] } = options;
@@ -35,6 +41,17 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
     const wasRemoved = stored?.document.removed.includes(self) === true;
     super(options, wasRemoved ? null : stored, wasRemoved ? [] : storedChanges);
     this.onLost((kind, by, message) => this.note(kind, by, message));
+    this.onRejected((from, kind, message) => this.note(kind, from, message));
+  }
+
+  get rejectedUpdates(): readonly RejectedRoomUpdate[] {
+    return this.#log.entries;
+  }
+
+  /** Adds an entry to `rejectedUpdates`. */
+  note(kind: RejectedRoomUpdate['kind'], from: NodeId, message: string): void {
+    this.#log.add({ kind, from, message, atMs: this.options.dateMs() });
+    this.options.changed.emit();
   }
 
   protected override compare = compareDocumentVersions;

@@ -1,24 +1,25 @@
 import { equalBytes, KeyedTokenBuckets, type NodeId } from '@quorate/protocols/core';
 import type { RejectedRoomUpdate } from '../../../api/types.js';
-import { InvalidDocumentVersionError } from '../document/signed.js';
+import { Listeners, type SignatureVerifier } from '../../../net/index.js';
+import type { RoomDocument } from '../document/document.js';
+import { InvalidDocumentVersionError, type SignedBody, type SignedDocument } from '../document/signed.js';
 import { rejectionNoticeRateLimits } from '../rejections.js';
-import type { AnyVersion, Signed, VersionHolder } from './version.js';
 
 /** The longest time that a document version is assumed to take to reach every tab, in real ms. */
 export const propagationMs = 5_000;
 /** Maximum number of peers whose newest version is tracked. The least recently active peer is evicted first. */
 const maxTrackedPeers = 256;
 
-type Dependencies<Version extends AnyVersion> = VersionHolder<Version> & {
-  decode(from: NodeId, signed: Signed<Version>): Version | null;
-  verify(version: Version, done: (isValid: boolean) => void): void;
-  /** Returns a function that restores what `winner` lacks of an outranked version, or null if nothing is missing. */
-  findRestoration(outranked: Version, winner: Version): (() => void) | null;
-  onRefused(from: NodeId, kind: RejectedRoomUpdate['kind'], message: string): void;
-  dateMs(): number;
-  /** Returns when the current version was adopted, on the clock of `dateMs`. */
-  adoptedAtMs(): number;
+/** What replication needs to know about a version of the room document or of a group's document. */
+export type AnyVersion = {
+  readonly signed: (SignedBody & Partial<SignedDocument>) | null;
+  readonly document: Pick<RoomDocument, 'version' | 'changes'>;
+  readonly signer: NodeId;
+  readonly digest: string;
 };
+type Signed<Version extends AnyVersion> = NonNullable<Version['signed']>;
+
+type Dependencies = { readonly verify: SignatureVerifier; dateMs(): number };
 
 type Offer<Version extends AnyVersion> = {
   readonly signed: Signed<Version>;
@@ -35,15 +36,45 @@ type Sender<Version extends AnyVersion> = {
   readonly firstOfferMs: number;
 };
 
-/** Checks the versions that other tabs send, and adopts each one that is valid and outranks the current version. */
-export class VersionInbox<Version extends AnyVersion> {
-  readonly #context: Dependencies<Version>;
+/**
+ * The part of a `DocumentReplica` that holds the current version. It checks the versions that other tabs send, and adopts
+ * each one that is valid and outranks the current version.
+ */
+export abstract class ReceivingReplica<Version extends AnyVersion> {
+  readonly #rejected = new Listeners<[from: NodeId, code: RejectedRoomUpdate['kind'], message: string]>();
+  readonly onRejected = this.#rejected.add;
   readonly #senders = new Map<NodeId, Sender<Version>>();
   /** Verification is expensive, so a peer that causes too many refusals is ignored for a while. */
   readonly #refusals = new KeyedTokenBuckets(rejectionNoticeRateLimits);
+  readonly #context: Dependencies;
+  #version: Version | null;
+  #adoptedAtMs: number;
 
-  constructor(context: Dependencies<Version>) {
+  constructor(version: Version | null, context: Dependencies) {
+    this.#version = version;
     this.#context = context;
+    this.#adoptedAtMs = context.dateMs();
+  }
+
+  /** Returns a positive number if `a` takes precedence over `b`. */
+  protected abstract compare(a: Version, b: Version): number;
+  protected abstract verify(
+    version: Version,
+    verify: SignatureVerifier,
+    done: (isValid: boolean) => void,
+  ): void;
+  /**
+   * Decodes a version and runs the checks that need no signature verification. Returns null or throws
+   * `InvalidDocumentVersionError` if it is not acceptable.
+   */
+  protected abstract decode(from: NodeId, signed: Signed<Version>): Version | null;
+  /** Returns a function that restores what `winner` lacks of an outranked version, or null if nothing is missing. */
+  protected abstract findRestoration(outranked: Version, winner: Version): (() => void) | null;
+  protected abstract onAdopted(version: Version, replaced: Version | null, mustBroadcast: boolean): void;
+
+  /** The current version. It only ever advances in the order of `compare`. */
+  get version(): Version | null {
+    return this.#version;
   }
 
   /** Handles a version sent by a peer. `mustBroadcast` means that only this tab received it and must pass it on. */
@@ -80,9 +111,17 @@ export class VersionInbox<Version extends AnyVersion> {
     this.#senders.delete(peer);
   }
 
-  refuse(from: NodeId, kind: RejectedRoomUpdate['kind'], message: string): void {
+  /** Makes a version the current one. `mustBroadcast` is true if other tabs may not have received it. */
+  protected adopt(version: Version, mustBroadcast: boolean): void {
+    const replaced = this.#version;
+    this.#version = version;
+    this.#adoptedAtMs = this.#context.dateMs();
+    this.onAdopted(version, replaced, mustBroadcast);
+  }
+
+  protected refuse(from: NodeId, kind: RejectedRoomUpdate['kind'], message: string): void {
     this.#refusals.tryConsume(from, this.#context.dateMs());
-    this.#context.onRefused(from, kind, message);
+    this.#rejected.emit(from, kind, message);
   }
 
   #checkNext(from: NodeId, sender: Sender<Version>): void {
@@ -94,23 +133,22 @@ export class VersionInbox<Version extends AnyVersion> {
   }
 
   #check(from: NodeId, sender: Sender<Version>, offer: Offer<Version>, checked: () => void): void {
-    const { current, compare, verify, adopt, findRestoration } = this.#context;
     const version = this.#decode(from, offer.signed);
     if (version === null) return checked();
-    const held = current();
-    if (held !== null && compare(version, held) <= 0 && findRestoration(version, held) === null) {
+    const held = this.#version;
+    if (held !== null && this.compare(version, held) <= 0 && this.findRestoration(version, held) === null) {
       this.#handleOlder(from, sender, version, held);
       return checked();
     }
-    verify(version, (isValid) => {
+    this.verify(version, this.#context.verify, (isValid) => {
       try {
         if (!isValid) return this.refuse(from, 'forged', 'a room document with an invalid signature');
         sender.newest = version;
-        const latest = current();
+        const latest = this.#version;
         // A tab's first version is always broadcast, because its hello messages did not include one.
-        if (latest === null || compare(version, latest) > 0)
-          adopt(version, offer.mustBroadcast || latest === null);
-        else findRestoration(version, latest)?.();
+        if (latest === null || this.compare(version, latest) > 0)
+          this.adopt(version, offer.mustBroadcast || latest === null);
+        else this.findRestoration(version, latest)?.();
       } finally {
         checked();
       }
@@ -120,7 +158,7 @@ export class VersionInbox<Version extends AnyVersion> {
   #decode(from: NodeId, signed: Signed<Version>): Version | null {
     if (this.#refusals.available(from, this.#context.dateMs()) < 1) return null;
     try {
-      return this.#context.decode(from, signed);
+      return this.decode(from, signed);
     } catch (error) {
       if (!(error instanceof InvalidDocumentVersionError)) throw error;
       this.refuse(from, 'forged', `an invalid room document: ${error.message}`);
@@ -133,11 +171,10 @@ export class VersionInbox<Version extends AnyVersion> {
    * a version at least as new, and has had time to receive the current one.
    */
   #handleOlder(from: NodeId, sender: Sender<Version>, version: Version, held: Version): void {
-    const { compare, dateMs, adoptedAtMs } = this.#context;
     // Peers that send the current version share one copy of it.
     if (isSameVersion(version, held)) sender.newest = held;
-    else if (sender.newest === null || compare(version, sender.newest) > 0) sender.newest = version;
-    else if (dateMs() - Math.max(adoptedAtMs(), sender.firstOfferMs) >= propagationMs) {
+    else if (sender.newest === null || this.compare(version, sender.newest) > 0) sender.newest = version;
+    else if (this.#context.dateMs() - Math.max(this.#adoptedAtMs, sender.firstOfferMs) >= propagationMs) {
       const numbers = `version ${version.document.version}, but the current version is ${held.document.version}`;
       this.refuse(from, 'older', `an older room document: ${numbers}`);
     }
