@@ -1,11 +1,10 @@
-import { readClusterStatus } from '../upkeep/index.js';
 import { RoomBreakpointsApi } from './breakpoints.js';
-import { RoomByzantineApi } from './byzantine.js';
+import { createByzantineApi } from './byzantine.js';
 import { ClusterCommands } from './cluster-commands.js';
 import { RoomFaultsApi } from './faults.js';
 import { RoomGroupsApi } from './groups.js';
 import { createMembersApi } from './members.js';
-import { RoomPollsApi } from './polls.js';
+import { createPollsApi } from './polls.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 import { RoomRequests } from './requests.js';
 
@@ -13,7 +12,7 @@ export type Commands = ReturnType<typeof createCommands>;
 
 /** Creates the asynchronous methods that change a room or its cluster. They are not in the first download. */
 export function createCommands(preconditions: RoomApiPreconditions) {
-  const byzantine = new RoomByzantineApi(preconditions);
+  const byzantine = createByzantineApi(preconditions);
   const breakpoints = new RoomBreakpointsApi(preconditions);
   return {
     byzantine,
@@ -22,7 +21,7 @@ export function createCommands(preconditions: RoomApiPreconditions) {
     faults: new RoomFaultsApi(preconditions, byzantine),
     groups: new RoomGroupsApi(preconditions),
     members: createMembersApi(preconditions),
-    polls: new RoomPollsApi(preconditions),
-    requests: new RoomRequests(preconditions, () => readClusterStatus(preconditions.room).leader),
+    polls: createPollsApi(preconditions),
+    requests: new RoomRequests(preconditions),
   };
 }

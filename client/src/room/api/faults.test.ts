@@ -4,7 +4,7 @@ import type { Room } from '../room.js';
 import type { DocumentChange } from '../state/changes/changes.js';
 import { createRoomDocument } from '../state/document/document.js';
 import type { DoneCallback } from '../state/done-callback.js';
-import { RoomByzantineApi } from './byzantine.js';
+import { createByzantineApi } from './byzantine.js';
 import { RoomFaultsApi } from './faults.js';
 import { RoomApiPreconditions } from './preconditions.js';
 
@@ -39,7 +39,7 @@ beforeEach(() => {
   };
   const preconditions = new RoomApiPreconditions();
   preconditions.room = room as unknown as Room;
-  faults = new RoomFaultsApi(preconditions, new RoomByzantineApi(preconditions));
+  faults = new RoomFaultsApi(preconditions, createByzantineApi(preconditions));
 });
 
 test('replacing the list of network faults leaves Byzantine nodes unchanged', async () => {

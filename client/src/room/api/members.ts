@@ -1,7 +1,6 @@
 import { QuorateError } from '../../api/error.js';
 import type { MembersApi, TabInfo } from '../../api/types.js';
 import { checkDisplayName, normalizeNameForComparison } from '../members/index.js';
-import type { Room } from '../room.js';
 import { type DocumentChange, getCurrentKey } from '../state/index.js';
 import { changeRoomDocument } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
@@ -9,14 +8,13 @@ import type { RoomApiPreconditions } from './preconditions.js';
 /** Implements the commands of `window.quorate.members`. */
 export function createMembersApi(preconditions: RoomApiPreconditions): Omit<MembersApi, 'list' | 'waiting'> {
   const change = (given: DocumentChange) => changeRoomDocument(preconditions.requireRoom(), given);
-  const requireSigner = (): Room => preconditions.requireSigner();
   const requireMember = (node: string): string => {
-    const { admitted, document } = requireSigner();
+    const { admitted, document } = preconditions.requireSigner();
     const isKnown = document?.removed.includes(node) || admitted.list().some(({ nodeId }) => nodeId === node);
     return isKnown ? node : preconditions.requireTab(node);
   };
   return {
-    lock: async () => change({ kind: 'lock', admitted: requireSigner().admitted.listIds() }),
+    lock: async () => change({ kind: 'lock', admitted: preconditions.requireSigner().admitted.listIds() }),
     unlock: async () => change({ kind: 'unlock' }),
     appoint: async (node) => {
       const { tabs } = preconditions.requireRoom().info();
@@ -25,14 +23,18 @@ export function createMembersApi(preconditions: RoomApiPreconditions): Omit<Memb
       await change({ kind: 'appoint', node: preconditions.requireTab(node) });
     },
     dismiss: async (node) =>
-      change({ kind: 'dismiss', node: requireMember(node), ...requireSigner().admitted.listVerified() }),
+      change({
+        kind: 'dismiss',
+        node: requireMember(node),
+        ...preconditions.requireSigner().admitted.listVerified(),
+      }),
     rename: async (node, given) => {
       const name = checkDisplayName(given);
       assertNameIsFree(preconditions.requireRoom().info().tabs, node, name);
       await change({ kind: 'rename', node: preconditions.requireTab(node), name });
     },
     remove: async (given) => {
-      const { document, admitted } = requireSigner();
+      const { document, admitted } = preconditions.requireSigner();
       const nodes = [...new Set([given].flat())].map(requireMember);
       await change({ kind: 'remove', nodes, ...admitted.listVerified() });
       // A co-host can name anyone as a successor, so only the caller can decide to remove that key too.
@@ -40,15 +42,16 @@ export function createMembersApi(preconditions: RoomApiPreconditions): Omit<Memb
         throw new QuorateError('conflict', 'That key is removed, but another has replaced it. See Members.');
     },
     admit: async (node) => {
-      if (
-        !requireSigner()
-          .waiting.list()
-          .some(({ nodeId }) => nodeId === node)
-      )
+      const { waiting } = preconditions.requireSigner();
+      if (!waiting.list().some(({ nodeId }) => nodeId === node))
         throw new QuorateError('unknown-node', `No tab ${String(node)} is waiting to join this room.`);
       await change({ kind: 'admit', node });
     },
-    readmit: async (node) => change({ kind: 'admit', node: preconditions.requireRemovedTab(node) }),
+    readmit: async (node) => {
+      if (!preconditions.requireRoom().document?.removed.includes(node))
+        throw new QuorateError('unknown-node', `No tab ${String(node)} was removed from this room.`);
+      await change({ kind: 'admit', node });
+    },
   };
 }
 

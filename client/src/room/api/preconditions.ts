@@ -66,12 +66,4 @@ export class RoomApiPreconditions {
     if (tabs.some((tab) => tab.id === given)) return given;
     throw new QuorateError('unknown-node', `There is no tab ${String(given)} in this room.`);
   }
-
-  /**
-   * Returns the id if it belongs to a tab that was removed from this room. Throws `unknown-node` otherwise.
-   */
-  requireRemovedTab(given: string): string {
-    if (this.requireRoom().document?.removed.includes(given) === true) return given;
-    throw new QuorateError('unknown-node', `No tab ${String(given)} was removed from this room.`);
-  }
 }

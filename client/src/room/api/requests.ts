@@ -1,7 +1,6 @@
-import type { NodeId, ProtocolKind, RunId } from '@quorate/protocols/core';
+import type { ProtocolKind, RunId } from '@quorate/protocols/core';
 import { type Submission, submissionSchema } from '@quorate/protocols/custom';
 import { findManifest } from '@quorate/protocols/manifest';
-import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import {
   type EncodedRequest,
@@ -13,9 +12,10 @@ import {
 } from '../../api/node-client.js';
 import type { Command, Json } from '../../api/types.js';
 import { requireProtocol } from '../../api/validation.js';
+import { findLeader } from '../observation/index.js';
 import type { Room } from '../room.js';
 import { nodeRunsServer, type RunEntry } from '../state/index.js';
-import { promisify, sendNodeCommand } from './async-commands.js';
+import { parseArguments, promisify, sendNodeCommand } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 
 /** How long a client relies on the leader alone, in real ms. A command takes five seconds at the default speed. */
@@ -25,8 +25,8 @@ const leaderOnlyMs = 8_000;
 export class RoomRequests extends NodeClient {
   readonly #preconditions: RoomApiPreconditions;
 
-  constructor(preconditions: RoomApiPreconditions, getLeader: () => string | null) {
-    const sender = new LeaderFirstSender(getLeader);
+  constructor(preconditions: RoomApiPreconditions) {
+    const sender = new LeaderFirstSender();
     super(() => getOwnTarget(preconditions.requireRoom(), sender));
     this.#preconditions = preconditions;
   }
@@ -53,9 +53,8 @@ export class RoomRequests extends NodeClient {
 
   async offerCode(given: Submission): Promise<void> {
     const room = this.#preconditions.requireRoom();
-    const parsed = v.safeParse(submissionSchema, given);
-    if (!parsed.success) throw new QuorateError('bad-options', parsed.issues[0].message);
-    await promisify((done) => room.commands.offer(parsed.output, done));
+    const submission = parseArguments<Submission>(submissionSchema, given);
+    await promisify((done) => room.commands.offer(submission, done));
   }
 }
 
@@ -107,13 +106,8 @@ type LeaderFirstAttempt = {
  * handshakes cost more than the command does.
  */
 class LeaderFirstSender {
-  readonly #getLeader: () => NodeId | null;
   #run: RunId | null = null;
   #attempt: LeaderFirstAttempt | null = null;
-
-  constructor(getLeader: () => NodeId | null) {
-    this.#getLeader = getLeader;
-  }
 
   /** Calls `request`, in the order of these calls. It must call `onAnswer` once it has an outcome. */
   send(room: Room, run: RunEntry, request: (onAnswer: () => void) => void): void {
@@ -125,12 +119,15 @@ class LeaderFirstSender {
     else send();
   }
 
-  #begin({ self, links, reachability, page }: Room, run: RunEntry): void {
+  #begin(room: Room, run: RunEntry): void {
+    const { self, links, reachability, page } = room;
     this.#run = run.id;
     this.#attempt?.finish();
     // At full speed, the answer is too quick to postpone anything, and a leader is replaced well within `leaderOnlyMs`.
     const leader =
-      reachability.isLargeRoom && run.speed < 1 && !nodeRunsServer(run, self) ? this.#getLeader() : null;
+      reachability.isLargeRoom && run.speed < 1 && !nodeRunsServer(run, self)
+        ? findLeader(room.nodes.read(run.id))
+        : null;
     // A PBFT client needs the replies of several replicas.
     if (leader === null || findManifest(run.protocol)?.faultModel.maxByzantineNodes !== undefined) return;
     const sendHeld = (): void => {

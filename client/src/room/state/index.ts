@@ -63,8 +63,6 @@ export {
   type Poll,
   type PollAnswer,
   PollAnswerSchema,
-  PollContentSchema,
-  RepliesSchema,
 } from './document/poll.js';
 export { getCurrentKey, listDistrusted, mayRevokeKey } from './document/replaced-keys.js';
 export { getRunIdPrefix, RunIdSchema } from './document/run-id.js';

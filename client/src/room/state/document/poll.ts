@@ -28,13 +28,11 @@ export const PollContentSchema = v.object({
   choices: v.pipe(v.array(textUpTo(maxChoiceLength)), v.minLength(2), v.maxLength(maxChoices)),
 });
 
-/** The feedback on each choice. It is empty for a choice that has none. */
-export const RepliesSchema = listOf(textUpTo(maxReplyLength), maxChoices);
-
 export const PollOutcomeSchema = v.object({
   /** The index of the correct choice, or null if there is none. */
   correctChoice: v.nullable(ChoiceSchema),
-  replies: v.exactOptional(RepliesSchema),
+  /** The feedback on each choice. It is empty for a choice that has none. */
+  replies: v.exactOptional(listOf(textUpTo(maxReplyLength), maxChoices)),
   /**
    * The number of answers for each choice before the class discussed the poll, or null if there was no
    * discussion.
