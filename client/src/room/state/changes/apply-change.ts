@@ -45,7 +45,7 @@ import type {
 } from './changes.js';
 import { groupReducers } from './group-changes.js';
 import { listSigners } from './permissions.js';
-import { getPollIfRunActive, pollReducers } from './poll-changes.js';
+import { pollReducers } from './poll-changes.js';
 import { seatReducers, settleSeats } from './seat-changes.js';
 
 /** Maximum size of a new run of a built-in protocol. Its entry stays in the document after it has stopped. */
@@ -85,39 +85,27 @@ function computeNextVersion(change: DocumentChange, context: ChangeContext, nowM
   const { document } = version;
   if (document.ended) throw new QuorateError('ended', 'The room has been ended by its host.');
   const { coHosts = version.coHostList.coHosts, ...fields } = reduce(change.kind, change, context);
-  if (change.kind !== 'restoreActivity') assertNoRevivedRun(document, fields.runs ?? []);
-  const { runs, poll } = { ...document, ...fields };
-  if (isActivityTooLarge({ ...document, ...fields }))
-    throw new QuorateError('too-large', 'The room document would be too large.');
+  const next = { ...document, ...fields };
+  if (isActivityTooLarge(next)) throw new QuorateError('too-large', 'The room document would be too large.');
   if ([document.host, ...coHosts].some((node) => fields.removed?.includes(node)))
     throw new QuorateError(
       'not-allowed',
       'The host and co-hosts cannot be removed. The host must dismiss a co-host first.',
     );
-  if (hasPrivilegedSpare({ ...document, ...fields }, coHosts))
+  if (hasPrivilegedSpare(next, coHosts))
     throw new QuorateError('not-allowed', 'A spare node has neither a seat nor a role.');
   return {
     coHosts,
     document: {
-      ...document,
-      ...fields,
-      ...settleSeats(document, unlistIdleSpares({ ...document, ...fields }, coHosts)),
-      poll: getPollIfRunActive({ runs, poll }),
+      ...next,
+      ...settleSeats(document, unlistIdleSpares(next, coHosts)),
+      // A poll ends with its run. It would otherwise block students from acting on the next one.
+      poll: next.poll?.run && findActiveRun(next, next.poll.run) === null ? null : next.poll,
       version: nextCounterValue(document.version),
       changedAtMs: Math.max(nowMs, document.changedAtMs),
       changes: countChange(version, signer),
     },
   };
-}
-
-/**
- * Throws if a change would restart a run that has been stopped. Its nodes may have deleted their state, and
- * never rejoin it then.
- */
-function assertNoRevivedRun({ runs }: RoomDocument, after: Runs): void {
-  const isOver = (id: RunId): boolean => runs.some((run) => run.id === id && !run.running);
-  if (after.some((run) => run.running && isOver(run.id)))
-    throw new QuorateError('not-running', 'That run has ended. Start a new one: quorate.start().');
 }
 
 const reducers: Reducers = {
@@ -200,6 +188,9 @@ function startRun(document: RoomDocument, change: ChangeOf<'start'>, startedBy: 
   const runs = change.replaces === true ? stopRuns(document.runs) : document.runs;
   assertNothingRunning({ ...document, runs });
   const parsed = run.protocol === 'custom' ? run : parseNewRun(run);
+  // The nodes of a stopped run may have deleted their state, and never rejoin it then.
+  if (run.running && document.runs.some(({ id, running }) => id === run.id && !running))
+    throw new QuorateError('not-running', 'That run has ended. Start a new one: quorate.start().');
   const previous = document.runs.at(-1);
   return upsertRun(runs, run.turnover && previous ? inheritFaults(parsed, previous) : parsed);
 }

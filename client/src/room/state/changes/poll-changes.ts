@@ -42,15 +42,6 @@ export const pollReducers = {
   },
 } satisfies Partial<Reducers>;
 
-/**
- * Returns the poll, or null if the run that it is about has ended. A leftover poll would block students from
- * acting on the next run.
- */
-export function getPollIfRunActive({ poll, runs }: Pick<RoomDocument, 'poll' | 'runs'>): Poll | null {
-  const run = poll?.run ?? null;
-  return run === null || runs.some(({ id, running }) => id === run && running) ? poll : null;
-}
-
 function requirePoll({ poll }: RoomDocument, serial: number): Poll {
   if (poll?.serial === serial) return poll;
   throw new QuorateError('no-poll', 'That poll has ended.');
