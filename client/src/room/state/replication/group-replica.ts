@@ -29,7 +29,7 @@ import {
 } from '../document/signed.js';
 import type { NextVersion } from './change-author.js';
 import { DocumentReplica, type ReplicaOptions } from './document-replica.js';
-import { noGroupDocument, type StoredGroupDocument } from './group-report.js';
+import type { StoredGroupDocument } from './group-report.js';
 import type { MemberRecords } from './member-records.js';
 
 /** Every change sends the whole document, so a padded one would make correct members exceed their quotas. */
@@ -42,7 +42,8 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   room: RoomDocumentVersion;
   /** The members without whom the group was continuing in the last activity that it played before this document. */
   readonly earlierAbsentees: readonly NodeId[];
-  readonly #stored: StoredGroupDocument;
+  /** The stored document from which this replica continues. `lastSigned` takes its place. */
+  readonly origin: StoredGroupDocument | undefined;
   readonly #records: MemberRecords;
 
   /** `history` lists the documents that this tab has had as a member of any group, oldest first. */
@@ -54,7 +55,7 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
     records: MemberRecords,
   ) {
     const known = history.flatMap((stored) => {
-      const version = stored.document && decodeOwn(stored.document);
+      const version = decodeOwn(stored.document);
       return version?.document.number === key.number ? { stored, version } : [];
     });
     const own = known.findLast(({ version }) => version.document.assignment === key.assignment);
@@ -68,7 +69,7 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
       isCurrent ? own.version : createGroupVersion(room.document, key, inherit()),
       isCurrent ? own.stored.changes : [],
     );
-    this.#stored = own?.stored ?? noGroupDocument;
+    this.origin = own?.stored;
     this.earlierAbsentees =
       known
         .flatMap(({ version: { document } }) => {
@@ -82,14 +83,9 @@ export class GroupDocumentReplica extends DocumentReplica<GroupDocumentVersion> 
   }
 
   /** The newest signed version, which may belong to an earlier generation. */
-  get lastSigned(): StoredGroupDocument {
+  get lastSigned(): StoredGroupDocument | undefined {
     const document = this.version?.signed;
-    return document ? { document, changes: this.storedChanges } : this.#stored;
-  }
-
-  /** Returns whether `lastSigned` takes the place of a stored document. */
-  supersedes(stored: StoredGroupDocument): boolean {
-    return stored === this.#stored;
+    return document ? { document, changes: this.storedChanges } : this.origin;
   }
 
   override combine({ document }: GroupDocumentVersion): RoomDocumentVersion {

@@ -46,21 +46,17 @@ export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object
   }),
 });
 
-/** Maximum number of group documents that a tab keeps besides its latest one. */
-export const maxEarlierGroupDocuments = 6;
+/** Maximum number of group documents that a tab keeps. */
+export const maxStoredGroupDocuments = 7;
 
-const StoredGroupDocumentSchema = v.object({
-  document: v.nullable(SignedBodySchema),
-  changes: StoredChangesSchema,
-});
+const StoredGroupDocumentSchema = v.object({ document: SignedBodySchema, changes: StoredChangesSchema });
 export type StoredGroupDocument = v.InferOutput<typeof StoredGroupDocumentSchema>;
 
 /** What a tab stores about groups: its own group's documents and records and, for a teacher, each group's latest report. */
 export const StoredGroupsSchema = v.object({
-  ...StoredGroupDocumentSchema.entries,
-  /** The documents of earlier assignments, oldest first. */
-  earlier: listOf(StoredGroupDocumentSchema, maxEarlierGroupDocuments),
-  records: v.optional(listOf(SignedBodySchema, maxGroupRecords + 1), []),
+  /** Oldest first. Those of earlier assignments are kept, because an assignment can return. */
+  documents: listOf(StoredGroupDocumentSchema, maxStoredGroupDocuments),
+  records: listOf(SignedBodySchema, maxGroupRecords + 1),
   reports: listOf(
     v.object({
       key: GroupKeySchema,
@@ -74,5 +70,4 @@ export const StoredGroupsSchema = v.object({
 });
 export type StoredGroups = v.InferOutput<typeof StoredGroupsSchema>;
 
-export const noGroupDocument: StoredGroupDocument = { document: null, changes: [] };
-export const emptyStoredGroups: StoredGroups = { ...noGroupDocument, earlier: [], records: [], reports: [] };
+export const emptyStoredGroups: StoredGroups = { documents: [], records: [], reports: [] };

@@ -13,13 +13,7 @@ import { listSpares } from '../document/spares.js';
 import type { DoneCallback } from '../done-callback.js';
 import type { ChangeOptions } from './document-replica.js';
 import { GroupDocumentReplica } from './group-replica.js';
-import {
-  emptyStoredGroups,
-  maxEarlierGroupDocuments,
-  noGroupDocument,
-  type StoredGroupDocument,
-  type StoredGroups,
-} from './group-report.js';
+import { emptyStoredGroups, maxStoredGroupDocuments, type StoredGroups } from './group-report.js';
 import { MemberRecords } from './member-records.js';
 import { RoomDocumentReplica, type RoomDocumentReplicaOptions } from './room-replica.js';
 
@@ -53,14 +47,11 @@ export class RoomDocuments {
   #floodsUntilMs = 0;
   #opened: number | null = null;
   /** The documents that this tab had as a member before it followed `group`, oldest first. */
-  #history: readonly StoredGroupDocument[];
+  #history: StoredGroups['documents'];
   #isMember = false;
 
-  constructor(
-    options: RoomDocumentReplicaOptions,
-    { document, changes, earlier, records } = emptyStoredGroups,
-  ) {
-    this.#history = document === null ? earlier : [...earlier, { document, changes }];
+  constructor(options: RoomDocumentReplicaOptions, { documents, records } = emptyStoredGroups) {
+    this.#history = documents;
     this.#options = options;
     this.records = new MemberRecords(options, records);
     this.records.onChange(() => {
@@ -82,20 +73,17 @@ export class RoomDocuments {
     return findActiveRunForNode(this.version?.document ?? null, this.#options.self);
   }
 
-  /** The group documents to store. Those of earlier assignments are kept, because an assignment can return. */
   get storedGroups(): Omit<StoredGroups, 'reports'> {
-    const all = this.#listOwnDocuments();
     // A visitor keeps nobody's answers.
     const records = this.group === null || this.#isMember ? this.records.stored : [];
-    return { ...(all.at(-1) ?? noGroupDocument), earlier: all.slice(0, -1), records };
+    return { documents: this.#listOwnDocuments(), records };
   }
 
-  #listOwnDocuments(): readonly StoredGroupDocument[] {
-    const { group } = this;
-    const latest = this.#isMember ? group?.lastSigned : undefined;
-    if (!latest?.document) return this.#history;
-    const earlier = this.#history.filter((stored) => !group?.supersedes(stored));
-    return [...earlier.slice(-maxEarlierGroupDocuments), latest];
+  #listOwnDocuments(): StoredGroups['documents'] {
+    const latest = this.#isMember && this.group?.lastSigned;
+    if (!latest) return this.#history;
+    const earlier = this.#history.filter((stored) => stored !== this.group?.origin);
+    return [...earlier, latest].slice(-maxStoredGroupDocuments);
   }
 
   /** True if every tab passes each room version on to its own links, because gossip does not cross between groups. */
@@ -170,9 +158,9 @@ export class RoomDocuments {
       const replaced = this.group;
       this.#history = this.#listOwnDocuments();
       // A visitor also carries the group's progress into its next generation.
-      const visited = replaced === null || this.#isMember ? [] : [replaced.lastSigned];
-      if (visited.length > 0) this.records.setAuthors([]);
-      const history = [...this.#history, ...visited];
+      const visited = this.#isMember ? null : replaced;
+      if (visited !== null) this.records.setAuthors([]);
+      const history = this.#history.concat(visited?.lastSigned ?? []);
       this.group =
         key && this.#follow(new GroupDocumentReplica(this.#options, room, key, history, this.records));
       const seen = assignment?.replaces;
