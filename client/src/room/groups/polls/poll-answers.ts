@@ -185,11 +185,6 @@ export class PollAnswers {
 
   /** Handles another tab's answer to the poll that this tab opened. */
   receiveAnswer(from: NodeId, answer: PollAnswer, done: DoneCallback): void {
-    this.#accept(from, answer, done);
-    this.publishCount();
-  }
-
-  #accept(from: NodeId, answer: PollAnswer, done: DoneCallback): void {
     const poll = this.#poll;
     const refusal = checkAnswer(poll, answer.serial, answer.choice);
     if (refusal !== null) return done(refusal);
@@ -206,6 +201,7 @@ export class PollAnswers {
       reportSaveError(error);
       done(null);
     });
+    this.publishCount();
   }
 
   /**

@@ -84,11 +84,6 @@ export class SpareKeeper {
     return this.#listOwn().find((spare) => spare.slot === slot)?.node ?? '';
   }
 
-  #findLostSigner(slot: number): Signer | undefined {
-    const signer = this.#admitted.has(slot) ? this.#signers.get(slot) : undefined;
-    return signer && !findSpare(this.#room.document, signer.node) ? signer : undefined;
-  }
-
   #responds(slot: number): boolean {
     return this.#room.isResponding(this.#findNode(slot));
   }
@@ -122,15 +117,12 @@ export class SpareKeeper {
 
   /** Registers a running spare again if the room document has lost it. Its signer may be unable to repeat that change. */
   #restoreEntry(slot: number): void {
-    const [signer, nowMs] = [this.#findLostSigner(slot), this.#room.page.scheduler.now()];
-    if (signer === undefined || nowMs < this.#retryAtMs) return;
+    const room = this.#room;
+    const [signer, nowMs] = [this.#signers.get(slot), room.page.scheduler.now()];
+    const isLost = signer && this.#admitted.has(slot) && !findSpare(room.document, signer.node);
+    if (!isLost || nowMs < this.#retryAtMs) return;
     this.#retryAtMs = nowMs + retryMs;
-    registerSpare(
-      this.#room,
-      slot,
-      signer,
-      createFailureLogger('A spare node could not be registered again'),
-    );
+    registerSpare(room, slot, signer, createFailureLogger('A spare node could not be registered again'));
   }
 
   #launch(slot: number): void {
