@@ -43,10 +43,14 @@ export const broadcastClaims: Record<string, Claim> = {
         (real.protocol === 'gossip' && (node === sender ? hasCrashed : hasForgotten(real, node, value))),
     ),
   ),
-  '@ relayed V( to @)?': about(({ real, lists, relays }) => {
-    const relayers = [...new Set(relays.values())].map((id) => real.node(id));
-    return lists(relayers, relayers.length === 1 ? [...relays.keys()].map((id) => real.node(id)) : []);
-  }),
+  // A page that lacks a receiver's trace names only the relays that it knows of.
+  '@ relayed V to @': about(
+    ({ nodes: [from, ...receivers], relays }) =>
+      receivers.length > 0 && receivers.every(({ id }) => relays.get(id) === from?.id),
+  ),
+  '@ relayed V': about(
+    ({ nodes, relays }) => nodes.length > 1 && nodes.every(({ id }) => [...relays.values()].includes(id)),
+  ),
   '@ delivered an altered copy of V': about(({ lists, author, request, waiting }) =>
     lists(
       waiting.filter(({ log }) => log.some((each) => each?.author === author && each.request === request)),

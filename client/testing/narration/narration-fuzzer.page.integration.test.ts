@@ -30,6 +30,8 @@ test.each(
       9_000_029,
       // A page that lacks the sender's trace has delivered a copy that a relay has altered.
       9_000_177,
+      // A page wakes up, and lacks the trace of a node that has delivered a broadcast meanwhile.
+      9_000_318,
       463201060,
       57223514,
       17547321,

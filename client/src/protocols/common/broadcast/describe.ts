@@ -202,17 +202,18 @@ function hasAllDeliveries(
   );
 }
 
-/** Returns the local time of a node's summary if it counts a delivery that the node's trace still lacks. */
+/** Returns the local time since which a node's trace is late, if it lacks a delivery that the node's summary counts. */
 function findUntracedDeliveryMs(
   { state: { narration, clock } }: NarratedRun,
   node: NodeId,
 ): number | undefined {
-  const { summary, traced } = narration.nodeTable.get(node) ?? {};
+  const { summary, untraced = null, traced = null } = narration.nodeTable.get(node) ?? {};
   const [reported, known] = [summary, traced].map((each) =>
     Number(each?.observation.detail['delivered'] ?? 0),
   );
-  if (!summary || !isLater(summary, traced ?? null) || reported === known) return undefined;
-  return clock.offsets.has(node) ? eventToLocalTime(clock, node, summary.wallMs) : Number.NEGATIVE_INFINITY;
+  if (!summary || !isLater(summary, traced) || reported === known) return undefined;
+  const { wallMs } = untraced !== null && isLater(untraced, traced) ? untraced : summary;
+  return clock.offsets.has(node) ? eventToLocalTime(clock, node, wallMs) : Number.NEGATIVE_INFINITY;
 }
 
 function readCount({ narration }: ViewState, node: NodeId, field: 'delivered' | 'incarnation'): number {

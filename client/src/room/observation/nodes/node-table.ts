@@ -27,6 +27,8 @@ type Facts = {
   readonly ending: { readonly kind: 'crashed' | 'left' | 'stopped'; readonly seq: number } | null;
   /** The newest summary. The node has signed it, whereas a forwarder can forge a trace. */
   readonly summary: StateEvent | null;
+  /** The first summary that was ahead of the trace. Unless the trace has caught up, it has been late since then. */
+  readonly untraced: StateEvent | null;
   /** The newest state in the trace. */
   readonly traced: Report | null;
   /** The highest epoch in which the node has reported any leader, or -1. */
@@ -90,7 +92,14 @@ export type NodeInput =
   /** The node's trace may have been forged. Its summary is kept only if the node itself is trusted. */
   | { readonly type: 'distrusted'; readonly node: NodeId; readonly keepsSummary: boolean };
 
-const noReports = { incarnation: 0, ending: null, summary: null, traced: null, ledEpoch: -1 } as const;
+const noReports = {
+  incarnation: 0,
+  ending: null,
+  summary: null,
+  untraced: null,
+  traced: null,
+  ledEpoch: -1,
+} as const;
 
 const unknownNode: NodeKnowledge = {
   ...noReports,
@@ -153,7 +162,8 @@ function addSummary(before: Facts, summary: StateEvent): Facts {
   const facts = withReport(withIncarnation(before, summary), summary);
   // A summary that was in flight during a crash says nothing about the time after it.
   const isAlive = !['crashed', 'left'].includes(facts.contact) || facts.incarnation > before.incarnation;
-  return { ...facts, summary, hasReported: facts.hasReported || isAlive };
+  const untraced = isLater(facts.untraced, facts.traced) ? facts.untraced : summary;
+  return { ...facts, summary, untraced, hasReported: facts.hasReported || isAlive };
 }
 
 function addEvent(before: Facts, event: TraceEvent, isRecent: boolean): Facts {
