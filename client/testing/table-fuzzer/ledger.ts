@@ -105,7 +105,7 @@ export class Ledger {
 
   /**
    * Checks that a removed server starts no election before it is a voter again, because its term would depose the leader.
-   * It cannot know of its removal if it has lost its Wi-Fi, or if every page that knows is closed or has lost its Wi-Fi.
+   * It cannot know of its removal if it has lost its Wi-Fi, or if every page that knows is closed, locked or has lost its Wi-Fi.
    */
   #checkRemovedServer(tab: VirtualTab, offline: ReadonlyMap<VirtualTab, number>): void {
     const { room } = this.#table;
@@ -126,7 +126,8 @@ export class Ledger {
         known?.id === run &&
         (known.retired.includes(tab.id) || known.returned?.some(({ node }) => node === tab.id) === true);
       if (knows(tab)) this.#uninformed.delete(key);
-      else if (!room.openTabs.some((each) => knows(each) && !offline.has(each))) this.#uninformed.add(key);
+      else if (!room.openTabs.some((each) => knows(each) && !each.isFrozen && !offline.has(each)))
+        this.#uninformed.add(key);
       if (before !== undefined && campaign > before && !offline.has(tab) && !this.#uninformed.has(key))
         this.#table.fail(`${tab.name} campaigns after being removed`);
     }

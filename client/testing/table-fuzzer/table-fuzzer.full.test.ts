@@ -1,6 +1,7 @@
 import { test } from 'vitest';
 import { fuzzTable } from './fuzz-table.js';
 
-test.each([1, 2, 3, 4, 5, 6, 6000142, 113951576, 374539579, 805074845])('a table survives seed %i', (seed) =>
-  fuzzTable(seed),
+test.each([1, 2, 3, 4, 5, 6, 6000142, 9500321, 113951576, 374539579, 805074845])(
+  'a table survives seed %i',
+  (seed) => fuzzTable(seed),
 );
