@@ -182,7 +182,7 @@ export class MessageRouter {
           if (reachability.isInScope(from) || roster.getSigned(signed.origin) === undefined)
             antiEntropy.receiveRecord(from, signed);
         if (message.document !== null) document.room.offer(from, message.document);
-        if (message.wantsReply) antiEntropy.sendState(from, false, message.buckets);
+        if (message.requestedBuckets) antiEntropy.sendState(from, message.requestedBuckets);
         break;
       case 'document':
         // This arrived by room broadcast, so it need not be broadcast again.

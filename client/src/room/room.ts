@@ -307,8 +307,7 @@ export class Room {
 
   /** Sends a version of the room document to a tab, if there is a link to it. */
   sendVersion(peer: NodeId, { signed: document }: RoomDocumentVersion): void {
-    if (this.reachability.peers.has(peer))
-      this.controlPlane.send(peer, { type: 'sync', document, tabs: [], wantsReply: false });
+    if (this.reachability.peers.has(peer)) this.controlPlane.send(peer, { type: 'sync', document, tabs: [] });
   }
 
   /** Leaves the room permanently. Other tabs show this tab as having left rather than crashed. */

@@ -42,7 +42,7 @@ export function sendUnauthorisedMessage(
   const forged = tab.version === null ? null : forge(tab.version);
   const message: ControlMessage =
     forged !== null && nextInt(random, 0, 1) === 0
-      ? { type: 'sync', document: forged, tabs: [], wantsReply: false }
+      ? { type: 'sync', document: forged, tabs: [] }
       : { type: 'command', id, command };
   for (const peer of tab.mesh.links().keys()) tab.mesh.send(peer, 'control', encodeControlMessage(message));
   if (message.type !== 'command') return 'forge';

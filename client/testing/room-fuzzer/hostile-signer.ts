@@ -135,7 +135,7 @@ export class HostileSigner {
   }
 
   #publish({ signed: document }: RoomDocumentVersion): void {
-    this.#send(encodeControlMessage({ type: 'sync', document, tabs: [], wantsReply: false }));
+    this.#send(encodeControlMessage({ type: 'sync', document, tabs: [] }));
   }
 
   /** Sends a version to the tabs, presents only its policy, or keeps it for later. */

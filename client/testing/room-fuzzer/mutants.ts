@@ -215,7 +215,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/transport/control-plane/anti-entropy',
-        find: 'if (own.document !== theirs.document || differs.includes(true)) this.sendState(from, true, differs);',
+        find: 'if (own.document !== theirs.document || differs.includes(true)) this.sendState(from, differs, true);',
         replace: ';',
       },
     ],

@@ -47,7 +47,7 @@ export class ForgingRelay {
   }
 
   sync(...tabs: SignedBroadcast[]): void {
-    this.send({ type: 'sync', document: null, tabs, wantsReply: false });
+    this.send({ type: 'sync', document: null, tabs });
   }
 
   /** Sends a message to every neighbour. */

@@ -37,7 +37,7 @@ function forge({ room, signer, id }: VirtualTab, edit: Edit): RoomDocumentVersio
 
 function publish({ room, mesh }: VirtualTab, document: SignedDocument): void {
   for (const peer of room.reachability.peers)
-    mesh.send(peer, 'control', encodeControlMessage({ type: 'sync', document, tabs: [], wantsReply: false }));
+    mesh.send(peer, 'control', encodeControlMessage({ type: 'sync', document, tabs: [] }));
 }
 
 const conflict = { code: 'conflict' };
@@ -453,11 +453,7 @@ describe('the host dismisses a co-host who', () => {
       for (const { mesh } of [eve, ...sim.tabs.slice(4)]) {
         version += 1;
         const document = forge(eve, () => ({ version })).signed;
-        mesh.send(
-          sim.host.id,
-          'control',
-          encodeControlMessage({ type: 'sync', document, tabs: [], wantsReply: false }),
-        );
+        mesh.send(sim.host.id, 'control', encodeControlMessage({ type: 'sync', document, tabs: [] }));
       }
       if (sim.host.version?.coHostList.coHosts.includes(eve.id)) sim.clock.after(2, flood);
     };

@@ -67,7 +67,7 @@ export class PendingCommands {
       // Send the document first. In a large room, broadcasts take other routes than commands and may arrive later.
       const signed = document.version?.signed ?? null;
       if (document.group !== null && ['node', 'runSpares'].includes(command.type)) groupSync.sendDocument(to);
-      else tunnels.send(to, { type: 'sync', document: signed, tabs: [], wantsReply: false });
+      else tunnels.send(to, { type: 'sync', document: signed, tabs: [] });
       const expiry = hasDeadline(command) && { deadline: controlPlane.clocks.convert(to, deadline) };
       if (tunnels.send(to, { type: 'command', id, command, ...expiry }) === 'overflow')
         settle({ code: 'busy', message: 'the link to it is congested. Try again in a moment.' });

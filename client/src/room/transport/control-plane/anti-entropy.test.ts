@@ -64,7 +64,7 @@ function pair(
         if (state.version === null || compareDocumentVersions(version, state.version) > 0)
           state.version = version;
       }
-      if (message.wantsReply) entropy.sendState(from, false, message.buckets);
+      if (message.requestedBuckets) entropy.sendState(from, message.requestedBuckets);
     };
     return { entropy, take, known: () => ({ ...state, tabs: [...roster.values()] }) };
   });

@@ -31,17 +31,22 @@ export class AntiEntropy {
   compare(from: NodeId, theirs: Extract<ControlMessage, { type: 'digest' }>): void {
     const own = this.#digest(from, theirs.tabs.length);
     const differs = own.tabs.map((hash, bucket) => hash !== theirs.tabs[bucket]);
-    if (own.document !== theirs.document || differs.includes(true)) this.sendState(from, true, differs);
+    if (own.document !== theirs.document || differs.includes(true)) this.sendState(from, differs, true);
   }
 
   /** Sends this tab's document, and its tab records in the selected buckets, to a neighbour. */
-  sendState(to: NodeId, wantsReply: boolean, buckets = [true]): void {
+  sendState(to: NodeId, buckets: boolean[], wantsReply = false): void {
     const { document, presence, controlPlane } = this.#context;
     const ids = presence.sharedRecords(to).map(({ origin }) => origin);
     const selected = ids.filter((id) => buckets[hashText(id) % buckets.length]);
     this.#collect(selected, (tabs) => {
       const signed = document.version?.signed ?? null;
-      controlPlane.send(to, { type: 'sync', document: signed, tabs, wantsReply, buckets });
+      controlPlane.send(to, {
+        type: 'sync',
+        document: signed,
+        tabs,
+        ...(wantsReply && { requestedBuckets: buckets }),
+      });
     });
   }
 
@@ -49,7 +54,7 @@ export class AntiEntropy {
   sendRecords(to: NodeId, ids: readonly NodeId[]): void {
     const { controlPlane } = this.#context;
     this.#collect(ids, (tabs) => {
-      if (tabs.length > 0) controlPlane.send(to, { type: 'sync', document: null, tabs, wantsReply: false });
+      if (tabs.length > 0) controlPlane.send(to, { type: 'sync', document: null, tabs });
     });
   }
 

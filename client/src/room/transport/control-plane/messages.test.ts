@@ -34,7 +34,7 @@ describe('control messages', () => {
       type: 'sync',
       document,
       tabs: [signBroadcast('room', tab.publicKey, { type: 'tab', tab }, { origin: host })],
-      wantsReply: true,
+      requestedBuckets: [true],
     },
     { type: 'overlay', message: { type: 'keepalive' } },
     { type: 'commandReply', id: 1, error: { code: 'not-host', message: 'Only the host may order that.' } },

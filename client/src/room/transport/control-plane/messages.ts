@@ -20,7 +20,7 @@ import {
 import { RemoteCommandSchema } from './remote-command.js';
 
 /** The version of these messages. Increment it after an incompatible change, so that older tabs ask their users to reload. */
-export const controlPlaneVersion = 29;
+export const controlPlaneVersion = 30;
 
 /** Maximum number of tabs on a tunnel's route, including both ends. */
 export const maxRouteLength = 12;
@@ -99,10 +99,8 @@ const ControlMessageSchema = v.variant('type', [
     type: v.literal('sync'),
     document: v.nullable(SignedDocumentSchema),
     tabs: v.pipe(v.array(SignedBroadcastSchema), v.maxLength(maxTabs)),
-    /** True if the receiver should reply with its own state. */
-    wantsReply: v.boolean(),
-    /** For each bucket of tab records, whether it is being exchanged. By default, all are. */
-    buckets: v.exactOptional(v.pipe(v.array(v.boolean()), v.minLength(1), v.maxLength(maxBuckets))),
+    /** If present, the receiver replies with its own document, and its tab records in the buckets that are true. */
+    requestedBuckets: v.exactOptional(v.pipe(v.array(v.boolean()), v.minLength(1), v.maxLength(maxBuckets))),
   }),
   v.object({ type: v.literal('document'), document: SignedDocumentSchema }),
   v.object({ type: v.literal('tab'), tab: TabRecordSchema }),

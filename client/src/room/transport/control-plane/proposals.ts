@@ -173,7 +173,7 @@ export class Proposals implements Witnesses {
   #sendVersions(peer: NodeId, key: GroupKey | null): void {
     const { document, controlPlane, groupSync } = this.#context;
     const { version } = document;
-    controlPlane.send(peer, { type: 'sync', document: version?.signed ?? null, tabs: [], wantsReply: false });
+    controlPlane.send(peer, { type: 'sync', document: version?.signed ?? null, tabs: [] });
     if (key !== null && isController(version, peer)) groupSync.sendDocument(peer);
   }
 

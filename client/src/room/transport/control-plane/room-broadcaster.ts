@@ -101,7 +101,7 @@ export class RoomBroadcaster {
         presence.receiveVerified(update.tab, signed);
         if (needsGossip()) overlay.broadcast(signed);
         // Even in a full mesh, the neighbours must be able to pass the record on after this tab has closed.
-        else this.#sendToPeers({ type: 'sync', document: null, tabs: [signed], wantsReply: false }, 'tab');
+        else this.#sendToPeers({ type: 'sync', document: null, tabs: [signed] }, 'tab');
       });
     } else if (needsGossip()) this.#sign(body, (signed) => overlay.broadcast(signed));
     return true;

@@ -78,9 +78,7 @@ export class RoomQuotas {
 }
 
 function requestsState(message: ControlMessage): boolean {
-  if (message.type === 'proposal') return true;
+  if (message.type === 'sync') return message.requestedBuckets !== undefined;
   if (message.type === 'group') return message.purpose === 'open' || message.purpose === 'digest';
-  return message.type === 'sync'
-    ? message.wantsReply
-    : ['hello', 'digest', 'requestRecords'].includes(message.type);
+  return ['hello', 'digest', 'requestRecords', 'proposal'].includes(message.type);
 }
