@@ -68,7 +68,10 @@ export class MessageRouter {
     });
     components.groupSync.onMet((peer) => this.#greetGroupPeer(peer));
     components.presence.onRecord((tab) => this.#recordChanged(tab));
-    tunnels.onTunnelChange((peer) => this.#tunnelChanged(peer));
+    tunnels.onTunnelChange((peer) => {
+      components.dataPlane.peers.updatePeer(peer);
+      links.updateSoon();
+    });
   }
 
   #linkChanged(peer: NodeId, isUp: boolean, hasLeft: boolean): void {
@@ -80,7 +83,6 @@ export class MessageRouter {
       // Neighbours send their summaries unprompted, but most tabs may not be neighbours.
       if (reachability.peers.size === 1) controlPlane.broadcast({ type: 'requestSummaries' });
       groupSync.linkUp(peer);
-      links.linkUp(peer);
     } else {
       groupSync.linkLost(peer);
       this.otherVersions.delete(peer);
@@ -132,13 +134,6 @@ export class MessageRouter {
     trace.fetcher.repeatRequest(peer);
   }
 
-  #tunnelChanged(peer: NodeId): void {
-    const { tunnels, links, dataPlane } = this.#components;
-    dataPlane.peers.updatePeer(peer);
-    if (tunnels.peers.has(peer)) links.linkUp(peer);
-    links.updateSoon();
-  }
-
   #receive(from: NodeId, message: ControlMessage): void {
     const { byzantine, trace, answers, antiEntropy, document, dataPlane, commands } = this.#components;
     const { reachability, presence, roster } = this.#components;
@@ -172,10 +167,7 @@ export class MessageRouter {
       case 'digest':
         return antiEntropy.compare(from, message);
       case 'requestRecords':
-        return antiEntropy.sendRecords(
-          from,
-          message.tabs.filter((id) => presence.canShare(id)),
-        );
+        return antiEntropy.sendRecords(from, message.tabs);
       case 'sync':
         // Across groups, a record is only needed for its name.
         for (const signed of message.tabs)

@@ -50,10 +50,11 @@ export class AntiEntropy {
     });
   }
 
-  /** Sends the signed records of these tabs to a neighbour. */
+  /** Sends the signed records of these tabs to a neighbour, except those that may not be passed on. */
   sendRecords(to: NodeId, ids: readonly NodeId[]): void {
-    const { controlPlane } = this.#context;
-    this.#collect(ids, (tabs) => {
+    const { presence, controlPlane } = this.#context;
+    const shared = ids.filter((id) => presence.canShare(id));
+    this.#collect(shared, (tabs) => {
       if (tabs.length > 0) controlPlane.send(to, { type: 'sync', document: null, tabs });
     });
   }

@@ -255,7 +255,7 @@ describe('on-demand links for commands', () => {
       );
     expect([of('command/1'), of('command/2'), answers]).toEqual([[id(1)], [id(1)], []]);
     linked.add(id(1));
-    links.linkUp(id(1));
+    links.update();
     answers[0]?.(null);
     expect([of('command/1'), of('command/2'), results]).toEqual([[], [id(1)], ['one done']]);
     answers[1]?.(null);
@@ -271,7 +271,7 @@ describe('on-demand links for commands', () => {
       (error) => results.push(error?.code),
     );
     clock.advance(10_000);
-    links.linkUp(id(1));
+    links.update();
     expect([results, of('command/1')]).toEqual([['unreachable'], []]);
   });
 });

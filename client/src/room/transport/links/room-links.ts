@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { QuorateError } from '../../../api/error.js';
-import type { Mesh } from '../../../net/index.js';
+import { Listeners, type Mesh } from '../../../net/index.js';
 import { type TabServices, unusedLinkLingerMs } from '../../members/index.js';
 import {
   type DoneCallback,
@@ -26,8 +26,6 @@ type Dependencies = TabServices & {
   readonly tunnels: Tunnels;
 };
 
-type LinkWaiter = { readonly node: NodeId; readonly isReady: () => boolean; readonly settle: DoneCallback };
-
 /**
  * Decides which of the present tabs this tab connects to:
  *
@@ -48,7 +46,7 @@ export class RoomLinks {
   #leader: NodeId | null = null;
   #isReporting = false;
   #wereGroupsWorking = false;
-  readonly #waiting = new Set<LinkWaiter>();
+  readonly #updated = new Listeners<[]>();
   #uses = 0;
   #isUpdateScheduled = false;
 
@@ -74,7 +72,7 @@ export class RoomLinks {
     this.update();
   }
 
-  /** Recomputes presence and link requests. Call it when a link or record changes, and periodically. */
+  /** Recomputes presence and link requests. Call it when a link, tunnel or record changes, and periodically. */
   update(): void {
     const { self, topology, reachability, document } = this.#context;
     reachability.update();
@@ -98,6 +96,7 @@ export class RoomLinks {
     if (run === null) this.#isClient = false;
     this.#servers.set(needsLinks ? servers : none);
     this.#connectAsClient(this.#isClient && !needsLinks ? servers : none);
+    this.#updated.emit();
   }
 
   /** Records the leader, to which a client connects first. */
@@ -166,12 +165,13 @@ export class RoomLinks {
     if (isReady()) return use(answered);
     const settle: DoneCallback = (error) => {
       cancel();
-      this.#waiting.delete(waiter);
+      unsubscribe();
       if (error === null) use(answered);
       else answered(error);
     };
-    const waiter = { node, isReady, settle };
-    this.#waiting.add(waiter);
+    const unsubscribe = this.#updated.add(() => {
+      if (isReady()) settle(null);
+    });
     // A tunnel that keeps failing is replaced by a link, which then needs its own time to open.
     const tunnelTries = allowsTunnel && reachability.isLargeRoom ? maxFailures : 0;
     const timeoutMs = tunnelTries * tunnelTiming.maxBackoffMs + linkTimeoutMs;
@@ -180,11 +180,6 @@ export class RoomLinks {
         new QuorateError('unreachable', `Could not link to ${node}. If its tab is closed, open it again.`),
       ),
     );
-  }
-
-  /** Runs the callbacks that were waiting for the link or tunnel to `peer`. */
-  linkUp(peer: NodeId): void {
-    for (const { node, isReady, settle } of this.#waiting) if (node === peer && isReady()) settle(null);
   }
 }
 
