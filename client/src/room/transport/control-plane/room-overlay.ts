@@ -25,6 +25,7 @@ export type OverlayDependencies = TabServices & {
   readonly random: () => number;
 };
 type Send = (to: NodeId, message: GossipMessage) => void;
+type Untimed<Event> = Event extends unknown ? Omit<Event, 'now'> : never;
 
 /**
  * Runs the room's `GossipProcess` in the page, in real time and without a disk. A tab joins over direct links, and has
@@ -60,7 +61,7 @@ export class RoomGossipOverlay {
       if (this.#isStopped) return;
       this.#process = new Process(context, seed);
       const disk = { values: { incarnation: this.incarnation - 1 }, log: [], snapshot: null };
-      this.#dispatch({ type: 'start', now: this.#now(), disk });
+      this.#dispatch({ type: 'start', disk });
       for (const peer of this.peers) this.peer(peer, true);
       for (const call of this.#calls.splice(0)) call(this.#process);
     });
@@ -84,23 +85,18 @@ export class RoomGossipOverlay {
 
   receive(from: NodeId, message: GossipMessage): void {
     if (message.type === 'gossip' && this.#process?.has(message) && !shouldPrune(message)) return;
-    this.#dispatch({ type: 'deliver', now: this.#now(), from, message });
+    this.#dispatch({ type: 'deliver', from, message });
   }
 
   peer(peer: NodeId, isUp: boolean): void {
     this.peers[isUp ? 'add' : 'delete'](peer);
-    this.#dispatch({ type: isUp ? 'peerUp' : 'peerDown', now: this.#now(), peer });
+    this.#dispatch({ type: isUp ? 'peerUp' : 'peerDown', peer });
   }
 
   #flushQueued(): void {
     if (this.isAlone) return;
     for (const signed of this.queued.splice(0))
-      this.#dispatch({
-        type: 'propose',
-        now: this.#now(),
-        request: signed.sequence,
-        operation: toGossip(signed).payload,
-      });
+      this.#dispatch({ type: 'propose', request: signed.sequence, operation: toGossip(signed).payload });
   }
 
   /**
@@ -109,7 +105,7 @@ export class RoomGossipOverlay {
    */
   lookFor(peer: NodeId): void {
     if (this.requestedPeers.has(peer)) return;
-    this.#dispatch({ type: 'connectFailed', now: this.#now(), peer });
+    this.#dispatch({ type: 'connectFailed', peer });
   }
 
   /** Makes a tab a neighbour at once, as if the random walk of its JOIN had ended here (HyParView, section 4.2). */
@@ -122,17 +118,13 @@ export class RoomGossipOverlay {
     for (const cancel of this.#timers.values()) cancel();
   }
 
-  #now(): number {
-    return this.#context.scheduler.now();
-  }
-
   /**
    * Passes an event to the gossip protocol. If another event is still being handled, this one is queued until
    * that has finished.
    */
-  #dispatch(event: ProcessEvent<GossipMessage>): void {
+  #dispatch(event: Untimed<ProcessEvent<GossipMessage>>): void {
     if (this.#process === null || this.#isStopped) return;
-    this.#events.push(event);
+    this.#events.push({ ...event, now: this.#context.scheduler.now() });
     if (this.#isStepping) return;
     this.#isStepping = true;
     try {
@@ -152,7 +144,7 @@ export class RoomGossipOverlay {
       case 'persist':
         // Only the incarnation number is persisted, and no page will reuse it, so nothing needs to be
         // written.
-        return this.#dispatch({ type: 'persisted', now: this.#now(), write: effect.write });
+        return this.#dispatch({ type: 'persisted', write: effect.write });
       case 'setTimer':
         return this.#setTimer(effect.timer, effect.afterMs);
       case 'cancelTimer':
@@ -161,7 +153,7 @@ export class RoomGossipOverlay {
         // A link to a present tab may still come up, but there is no point in waiting for a tab that has
         // gone.
         if (!reachability.isPresent(effect.peer) || !reachability.isInScope(effect.peer))
-          return this.#dispatch({ type: 'connectFailed', now: this.#now(), peer: effect.peer });
+          return this.#dispatch({ type: 'connectFailed', peer: effect.peer });
         this.requestedPeers.add(effect.peer);
         return this.#requestsChanged.emit();
       case 'disconnect':
@@ -177,7 +169,7 @@ export class RoomGossipOverlay {
     this.#cancelTimer(timer);
     const cancel = this.#context.scheduler.after(afterMs, () => {
       this.#timers.delete(timer);
-      this.#dispatch({ type: 'timeout', now: this.#now(), timer });
+      this.#dispatch({ type: 'timeout', timer });
     });
     this.#timers.set(timer, cancel);
   }
