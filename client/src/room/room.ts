@@ -4,19 +4,8 @@ import { getAvailability, leftRoomCrashReason } from '../api/availability.js';
 import type { NodeAvailability, RoomInfo } from '../api/types.js';
 import { Listeners } from '../net/index.js';
 import type { NodeHandle } from '../node/index.js';
-import type { GroupReports, GroupSync, PollAnswers } from './groups/index.js';
-import {
-  type Admission,
-  type AdmittedMembers,
-  type Reachability,
-  SignalingPolicy,
-  type TabPresenceTracker,
-  type TabRecord,
-  WaitingList,
-} from './members/index.js';
+import { SignalingPolicy, type TabRecord, WaitingList } from './members/index.js';
 import { MessageRouter } from './message-router.js';
-import type { ByzantineController } from './node/index.js';
-import type { TraceExchange } from './observation/index.js';
 import { createRoomComponents, type RoomComponents } from './room-components.js';
 import type { PageEnvironment, RoomEndReason, RoomOptions } from './room-options.js';
 import {
@@ -38,7 +27,6 @@ import {
   type RoomDocumentVersion,
   type RunEntry,
 } from './state/index.js';
-import type { RoomLinks } from './transport/index.js';
 
 /** The interval, in real ms, for anti-entropy with a neighbour and for releasing unused links. */
 const repairIntervalMs = 5_000;
@@ -51,25 +39,25 @@ const repairIntervalMs = 5_000;
 export class Room {
   readonly self: NodeId;
   readonly page: PageEnvironment;
-  readonly admission: Admission;
-  readonly admitted: AdmittedMembers;
+  readonly admission: RoomComponents['admission'];
+  readonly admitted: RoomComponents['admitted'];
   readonly waiting: WaitingList;
-  readonly reachability: Reachability;
-  readonly links: RoomLinks;
+  readonly reachability: RoomComponents['reachability'];
+  readonly links: RoomComponents['links'];
   readonly roundTrips: RoomComponents['roundTrips'];
-  readonly trace: TraceExchange;
+  readonly trace: RoomComponents['trace'];
   /** What this page knows about each node of the run in view. */
   readonly nodes: RoomComponents['nodes'];
-  readonly byzantine: ByzantineController;
-  readonly answers: PollAnswers;
+  readonly byzantine: RoomComponents['byzantine'];
+  readonly answers: RoomComponents['answers'];
   readonly facts: RoomComponents['facts'];
-  readonly groupSync: GroupSync;
-  readonly groupReports: GroupReports;
+  readonly groupSync: RoomComponents['groupSync'];
+  readonly groupReports: RoomComponents['groupReports'];
   readonly launchSpare: RoomOptions['launchSpare'];
   /** The remote commands. Use `change` to change the document. */
   readonly commands: Omit<RoomComponents['commands'], 'change'>;
   readonly controlPlane: Pick<RoomComponents['controlPlane'], 'send' | 'broadcast'>;
-  readonly presence: TabPresenceTracker;
+  readonly presence: RoomComponents['presence'];
   readonly #components: RoomComponents;
   readonly #stopped = new Listeners<[]>();
   /** Subscribes to the end of this tab's part in the room, for whatever reason. */
