@@ -6,6 +6,7 @@ export {
   checkDisplayName,
   chooseActingTabs,
   emptyStoredMembers,
+  type PageEnvironment,
   StoredMembersSchema,
   type StoredTab,
   StoredTabSchema,
@@ -13,7 +14,7 @@ export {
 } from './members/index.js';
 export { ByzantineRecordsSchema } from './node/index.js';
 export { Room } from './room.js';
-export type { PageEnvironment, SpareLaunch } from './room-options.js';
+export type { SpareLaunch } from './room-options.js';
 export { RoomSignals } from './room-signals.js';
 export {
   compareDocumentVersions,

@@ -26,8 +26,8 @@ export type RoomComponents = Readonly<ReturnType<typeof createRoomComponents>>;
  * link changes, and `Room` to new versions of the document and of this tab's record.
  */
 export function createRoomComponents(options: RoomOptions) {
-  const { self, code, identity, admission, mesh, maxFullMeshSize, createTunnelMesh, createNode } = options;
-  const { scheduler, verify, isHidden, random } = options.page;
+  const { self, page, identity, admission, mesh, maxFullMeshSize, createTunnelMesh, createNode } = options;
+  const { scheduler } = page;
   const changed = new Listeners<[]>();
 
   // What this tab knows about the room. These components send nothing.
@@ -35,21 +35,21 @@ export function createRoomComponents(options: RoomOptions) {
   const roster = new Roster(options.tabs);
   const reachability = new Reachability({ self, mesh, maxFullMeshSize, document, roster });
   const quotas = new RoomQuotas(scheduler, document);
-  const ports = { self, scheduler, mesh, identity };
+  const ports = { self, page, scheduler, mesh, identity };
   const base = { ...ports, changed, admission, document, roster, reachability, quotas };
-  const presence = new TabPresenceTracker({ ...base, isHidden, browser: options.browser });
+  const presence = new TabPresenceTracker({ ...base, browser: options.browser });
   const admitted = new AdmittedMembers(base, options.admitted);
   const saver = new RoomSaver({ ...options, document, admitted, presence });
 
   // Communication with other tabs.
-  const controlPlane = new ControlPlane({ ...base, presence, random, loadGossip: options.loadGossip });
+  const controlPlane = new ControlPlane({ ...base, presence, loadGossip: options.loadGossip });
   const services = { ...base, presence, controlPlane };
   const antiEntropy = new AntiEntropy(services);
-  const trace = new TraceExchange({ ...services, room: code, verify, isHidden });
-  const nodes = new NodeMonitor({ ...services, trace, page: options.page });
+  const trace = new TraceExchange(services);
+  const nodes = new NodeMonitor({ ...services, trace });
   const isOverdue = (node: NodeId): boolean => trace.isSummaryOverdue(node);
   const tunnels = new Tunnels({ ...services, createTunnelMesh, isOverdue });
-  const topology = new RoomTopology({ ...services, code });
+  const topology = new RoomTopology(services);
   const links = new RoomLinks({ ...services, isObserver: createNode === null, topology, tunnels });
   const groupSync = new GroupSync(services);
   const proposals = new Proposals({ ...services, groupSync, pingServer: options.pingServer });

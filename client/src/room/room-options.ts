@@ -1,37 +1,11 @@
 import type { NodeId } from '@quorate/protocols/core';
 import type { QuorateError } from '../api/error.js';
-import type {
-  Mesh,
-  MeshIdentityProvider,
-  Scheduler,
-  SignatureVerifier,
-  TunnelMeshFactory,
-} from '../net/index.js';
+import type { Mesh, MeshIdentityProvider, TunnelMeshFactory } from '../net/index.js';
 import type { NodeHandle, NodeListener } from '../node/index.js';
-import type { Admission } from './members/index.js';
+import type { Admission, PageEnvironment } from './members/index.js';
 import type { ChangeLoader, DoneCallback, RoomDocumentVersion, Signer } from './state/index.js';
 import type { PersistedRoomState } from './stored-state.js';
 import type { GossipLoader } from './transport/index.js';
-
-/**
- * The page environment that a room depends on, in a browser or a simulation. Asynchronous operations use
- * callbacks.
- */
-export type PageEnvironment = {
-  readonly scheduler: Scheduler;
-  /**
-   * Returns fractional ms since the Unix epoch. The clock is shared by all tabs on a machine, so it orders
-   * their events.
-   */
-  readonly wallMs: () => number;
-  /** Returns a random number in [0, 1). */
-  readonly random: () => number;
-  /** Returns true if the page is not visible. */
-  readonly isHidden: () => boolean;
-  /** Registers a listener for when the page is hidden or shown. */
-  readonly onVisibility: (listener: () => void) => void;
-  readonly verify: SignatureVerifier;
-};
 
 export type RoomEndReason = 'ended' | 'removed' | 'expired';
 

@@ -4,10 +4,10 @@ import { getAvailability, leftRoomCrashReason } from '../api/availability.js';
 import type { NodeAvailability, RoomInfo } from '../api/types.js';
 import { Listeners } from '../net/index.js';
 import type { NodeHandle } from '../node/index.js';
-import { SignalingPolicy, type TabRecord, WaitingList } from './members/index.js';
+import { type PageEnvironment, SignalingPolicy, type TabRecord, WaitingList } from './members/index.js';
 import { MessageRouter } from './message-router.js';
 import { createRoomComponents, type RoomComponents } from './room-components.js';
-import type { PageEnvironment, RoomEndReason, RoomOptions } from './room-options.js';
+import type { RoomEndReason, RoomOptions } from './room-options.js';
 import {
   type ChangeOptions,
   checkControlPermission,
@@ -84,7 +84,7 @@ export class Room {
     this.#components = components;
     this.admission = components.admission;
     this.admitted = components.admitted;
-    this.waiting = new WaitingList(components.admission, options.page.scheduler);
+    this.waiting = new WaitingList(components);
     this.reachability = components.reachability;
     this.links = components.links;
     this.roundTrips = components.roundTrips;

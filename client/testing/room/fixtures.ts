@@ -5,13 +5,13 @@ import { Listeners, type SignatureVerifier } from '../../src/net/index.js';
 import { deriveNodeId } from '../../src/node/index.js';
 import { PollAnswers, type PollAnswersDependencies } from '../../src/room/groups/polls/poll-answers.js';
 import { emptyStoredAnswers } from '../../src/room/groups/polls/stored-answers.js';
+import type { PageEnvironment } from '../../src/room/index.js';
 import type { TabRecord } from '../../src/room/members/tabs/roster.js';
 import {
   encodeBroadcastStatement,
   type SignedBroadcast,
   toGossip,
 } from '../../src/room/members/tabs/signed-broadcast.js';
-import type { PageEnvironment } from '../../src/room/room-options.js';
 import { applyDocumentChange } from '../../src/room/state/changes/apply-change.js';
 import type { DocumentChange } from '../../src/room/state/changes/changes.js';
 import { createRoomDocument, type RunEntry } from '../../src/room/state/document/document.js';

@@ -1,5 +1,5 @@
 import { browserScheduler } from '../../net/index.js';
-import type { PageEnvironment } from '../room-options.js';
+import type { PageEnvironment } from '../members/index.js';
 import { verifySignatureWithCallback } from './signatures.js';
 
 /**

@@ -32,4 +32,4 @@ export {
   SignedBroadcastSchema,
   toGossip,
 } from './tabs/signed-broadcast.js';
-export type { TabServices } from './tabs/tab-services.js';
+export type { PageEnvironment, TabServices } from './tabs/tab-services.js';

@@ -10,9 +10,8 @@ import {
 import * as v from 'valibot';
 import { listSeated } from '../../../api/seating.js';
 import type { RoomInfo } from '../../../api/types.js';
-import type { Scheduler } from '../../../net/index.js';
-import { getCurrentKey, type RoomDocuments, type Spare, SpareSchema, spareNames } from '../../state/index.js';
-import type { Roster } from '../tabs/roster.js';
+import { getCurrentKey, type Spare, SpareSchema, spareNames } from '../../state/index.js';
+import type { TabServices } from '../tabs/tab-services.js';
 import type { Admission } from './admission.js';
 
 /** What a host or co-host has seen for itself. Unlike the room document, no other signer can alter it. */
@@ -29,19 +28,15 @@ const maxRemembered = 2 * signalingLimits.maxMembers;
 
 type KnownMember = Member & { readonly epoch: number };
 
-type AdmittedMembersDependencies = {
-  readonly admission: Admission;
-  readonly roster: Pick<Roster, 'list'>;
-  readonly document: Pick<RoomDocuments, 'version'>;
-};
+type Dependencies = TabServices & { readonly admission: Admission };
 
 /** The host's or a co-host's list of everyone who holds a valid ticket, whether or not they have ever connected. */
 export class AdmittedMembers {
-  readonly #context: AdmittedMembersDependencies;
+  readonly #context: Dependencies;
   /** Removed members are kept for their names. */
   readonly seen: StoredMembers;
 
-  constructor(context: AdmittedMembersDependencies, stored: StoredMembers) {
+  constructor(context: Dependencies, stored: StoredMembers) {
     this.#context = context;
     this.seen = { ...stored };
   }
@@ -138,20 +133,18 @@ const expiryMs = 15_000;
 
 /** The applicants that are waiting outside a locked room, as the host or a co-host sees them. */
 export class WaitingList {
-  readonly #admission: Admission;
-  readonly #scheduler: Pick<Scheduler, 'now'>;
+  readonly #context: Dependencies;
   readonly #entries = new Map<NodeId, Applicant & { readonly atMs: number }>();
 
-  constructor(admission: Admission, scheduler: Pick<Scheduler, 'now'>) {
-    this.#admission = admission;
-    this.#scheduler = scheduler;
+  constructor(context: Dependencies) {
+    this.#context = context;
   }
 
   add(applicant: Applicant): void {
     // Expired entries must not displace the applicant who has waited longest.
     for (const [nodeId, { atMs }] of this.#entries)
-      if (this.#scheduler.now() - atMs >= expiryMs) this.#entries.delete(nodeId);
-    this.#entries.set(applicant.nodeId, { ...applicant, atMs: this.#scheduler.now() });
+      if (this.#context.scheduler.now() - atMs >= expiryMs) this.#entries.delete(nodeId);
+    this.#entries.set(applicant.nodeId, { ...applicant, atMs: this.#context.scheduler.now() });
     evictOldest(this.#entries, signalingLimits.maxMembers);
   }
 
@@ -159,8 +152,8 @@ export class WaitingList {
   list(): Applicant[] {
     return [...this.#entries.values()].filter(
       ({ nodeId, atMs }) =>
-        this.#scheduler.now() - atMs < expiryMs &&
-        findAdmissionRefusal(this.#admission.policy, nodeId) === 'room-locked',
+        this.#context.scheduler.now() - atMs < expiryMs &&
+        findAdmissionRefusal(this.#context.admission.policy, nodeId) === 'room-locked',
     );
   }
 }

@@ -23,11 +23,7 @@ type Status = Pick<
   'left' | 'isLeaving' | 'nodeState' | 'answered' | 'answerCount' | 'tunnelKey' | ProjectorField
 >;
 
-export type OwnRecordDependencies = TabServices & {
-  readonly browser: string;
-  /** Returns true if the page is not visible. */
-  readonly isHidden: () => boolean;
-};
+export type OwnRecordDependencies = TabServices & { readonly browser: string };
 
 /** Maintains this tab's own record in the roster, and decides when to broadcast it. */
 export class OwnRecord {
@@ -60,7 +56,7 @@ export class OwnRecord {
 
   /** Updates the record and schedules a broadcast of it. */
   write(change: Partial<Status>, stampAbove = 0): void {
-    const { self, identity, browser, scheduler, roster, reachability, isHidden } = this.#context;
+    const { self, identity, browser, scheduler, roster, reachability, page } = this.#context;
     const { isLeaving, ...status } = Object.assign(this.#status, change);
     this.#isDeferred = false;
     this.#newLinksDueMs = scheduler.now() + newLinkDelayMs;
@@ -74,7 +70,7 @@ export class OwnRecord {
       stamp,
       page: this.#page,
       ...(closedPages.length > 0 && { closedPages }),
-      hidden: isHidden(),
+      hidden: page.isHidden(),
       browser,
       ...status,
       ...(isLeaving && { isLeaving }),

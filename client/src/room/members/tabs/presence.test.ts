@@ -19,7 +19,7 @@ function presence(tabCount = 2, peers = new Set<NodeId>()) {
       identity: { publicKey, admission: createFakeAdmission(self) },
       browser: 'Chromium',
       scheduler: clock,
-      isHidden: () => false,
+      page: { isHidden: () => false },
       mesh: { links: () => new Map() },
       changed: new Listeners(),
       document: {

@@ -32,7 +32,7 @@ const maxRuns = 64;
 /** Maximum number of unverified pieces of evidence that are queued from one tab. */
 const maxPendingClaims = 32;
 
-export type EvidenceLogDependencies = {
+type EvidenceLogDependencies = {
   /** The room's code, which is part of every signed statement. */
   readonly room: string;
   readonly verify: SignatureVerifier;

@@ -21,17 +21,14 @@ const maxWaitMs = { presence: 2_000, report: 10_000 } as const;
 /** The interval of the timer that ends those waits, and the lateness which shows that the page was suspended. */
 const tickMs = { every: 1_000, suspended: 3_000 } as const;
 
-export type NodeMonitorDependencies = RoomServices & {
-  readonly trace: TraceExchange;
-  readonly page: { wallMs(): number; onVisibility(listener: () => void): void };
-};
+type Dependencies = RoomServices & { readonly trace: TraceExchange };
 
 /** Feeds a room's summaries, traces and presence, and this page's waking, into the table of the run in view. */
 export class NodeMonitor {
   readonly #changed = new Listeners<[]>();
   /** Subscribes to new summaries and changes of kind. A change that a trace event or presence causes is announced within a second. */
   readonly onChange = this.#changed.add;
-  readonly #context: NodeMonitorDependencies;
+  readonly #context: Dependencies;
   #table: NodeTable = emptyNodeTable;
   #announced = this.#table;
   #run: RunEntry | null = null;
@@ -52,7 +49,7 @@ export class NodeMonitor {
   #unconfirmed = new Set<NodeId>();
   #cancelTick: (() => void) | undefined;
 
-  constructor(context: NodeMonitorDependencies) {
+  constructor(context: Dependencies) {
     const { trace, mesh, changed, scheduler, page } = context;
     this.#context = context;
     this.#wokeAtMs = this.#awakeAtMs = scheduler.now();

@@ -17,7 +17,7 @@ import {
   listSigners,
 } from '../../state/index.js';
 import type { ControlMessage, RoomServices } from '../../transport/index.js';
-import { EvidenceLog, type EvidenceLogDependencies } from '../monitor/evidence-log.js';
+import { EvidenceLog } from '../monitor/evidence-log.js';
 import { TraceAdmissionFilter, TraceEventBuffer } from './trace-event-buffer.js';
 import { TraceFetcher } from './trace-fetcher.js';
 import { computeTraceFrameCost } from './trace-quota.js';
@@ -58,12 +58,6 @@ const voterSummaryIntervalMs = { normal: 2_500, overloaded: 5_000 } as const;
 type Summary = Extract<ControlMessage, { type: 'summary' }>;
 type WorkerSummary = Parameters<NodeListener['onSummary']>[0];
 
-export type TraceExchangeDependencies = RoomServices &
-  Pick<EvidenceLogDependencies, 'room' | 'verify'> & {
-    /** Returns true if the page is not visible. */
-    readonly isHidden: () => boolean;
-  };
-
 /**
  * Exchanges trace events between tabs. It serves this node's trace to subscribers, fetches the traces that
  * this page displays, and shares a short summary of each node's state with all tabs.
@@ -81,7 +75,7 @@ export class TraceExchange {
   readonly fetcher: TraceFetcher;
   /** The node whose trace this tab serves, or null if the page only observes. The data plane sets it. */
   nodeHandle: NodeHandle | null = null;
-  readonly #context: TraceExchangeDependencies;
+  readonly #context: RoomServices;
   readonly #reader: TraceReader;
   /** This node's latest summary, kept so that it can be repeated for tabs that join later. */
   #summary: WorkerSummary | null = null;
@@ -95,7 +89,7 @@ export class TraceExchange {
   /** The time at which this page stops fetching the trace events that a script asked for. */
   #scriptInterestUntilMs = Number.NEGATIVE_INFINITY;
 
-  constructor(context: TraceExchangeDependencies) {
+  constructor(context: RoomServices) {
     const { self, scheduler, document, roster, reachability, controlPlane } = context;
     this.#context = context;
     this.fetcher = new TraceFetcher({
@@ -141,7 +135,8 @@ export class TraceExchange {
       onInvalid: (node, reason) => this.#refuseTrace(node, reason),
     });
     this.evidence = new EvidenceLog({
-      ...context,
+      room: context.identity.room,
+      verify: context.page.verify,
       runOf: (id) => {
         const run = findActiveRun(document.version?.document ?? null, id);
         const protocol = findManifest(run?.protocol ?? '');
@@ -185,7 +180,7 @@ export class TraceExchange {
 
   /** Fetches the run's trace events for a limited time, on behalf of a script. */
   followForScript(): void {
-    if (!this.#context.isHidden() && this.#scope === 'run') return;
+    if (!this.#context.page.isHidden() && this.#scope === 'run') return;
     const now = this.#context.scheduler.now();
     const wasAsked = this.#scriptInterestUntilMs > now;
     this.#scriptInterestUntilMs = now + scriptInterestMs;
@@ -362,9 +357,9 @@ export class TraceExchange {
   }
 
   get #effectiveScope(): TraceScope {
-    const { scheduler, isHidden } = this.#context;
+    const { scheduler, page } = this.#context;
     if (scheduler.now() < this.#scriptInterestUntilMs) return 'run';
-    return isHidden() ? 'nothing' : this.#scope;
+    return page.isHidden() ? 'nothing' : this.#scope;
   }
 
   /** Returns the nodes that this page displays and, if asked, the servers whose traces it backs up in case their tabs close. */

@@ -57,7 +57,7 @@ function createPlane(self = own, peer = other, isPartial = true) {
       mesh,
       scheduler: clock,
       quotas: new RoomQuotas(clock, { version: null }),
-      random: () => 0,
+      page: { random: () => 0 },
       identity: createFakeIdentityProvider(self, (run) => run()),
       roster: { get: (node) => createTabRecord(node), getSigned: () => undefined },
       document: { version: null, isRemoved: (node) => removed.has(node) },

@@ -72,7 +72,7 @@ function createRoom(fullMax = maxFullMeshSize) {
         ...base,
         quotas: new RoomQuotas(world.clock, { version: null }),
         reachability,
-        random: () => (tabs.size % 64) / 64,
+        page: { random: () => (tabs.size % 64) / 64 },
       }),
     );
     const links = new RoomLinks(
@@ -80,7 +80,9 @@ function createRoom(fullMax = maxFullMeshSize) {
         ...base,
         reachability,
         isObserver: false,
-        topology: new RoomTopology(stub({ self: id, code: 'room', reachability, controlPlane: plane })),
+        topology: new RoomTopology(
+          stub({ self: id, identity: { room: 'room' }, reachability, controlPlane: plane }),
+        ),
         tunnels: {
           want: () => undefined,
           release: () => undefined,

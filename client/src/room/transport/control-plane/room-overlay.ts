@@ -20,10 +20,7 @@ const pruneSampleRate = 32;
 /** Loads the gossip protocol's code, and calls `done` if that succeeds. */
 export type GossipLoader = (done: (Process: typeof GossipProcess) => void) => void;
 
-export type OverlayDependencies = TabServices & {
-  readonly loadGossip: GossipLoader;
-  readonly random: () => number;
-};
+export type OverlayDependencies = TabServices & { readonly loadGossip: GossipLoader };
 type Send = (to: NodeId, message: GossipMessage) => void;
 type Untimed<Event> = Event extends unknown ? Omit<Event, 'now'> : never;
 
@@ -52,11 +49,11 @@ export class RoomGossipOverlay {
   #isStopped = false;
 
   constructor(context: OverlayDependencies, send: Send) {
-    const { scheduler, random, loadGossip } = context;
+    const { scheduler, page, loadGossip } = context;
     this.#context = context;
     this.#send = send;
-    this.incarnation = scheduler.dateMs() * incarnationsPerMs + Math.floor(random() * incarnationsPerMs);
-    const seed = Math.floor(random() * 2 ** 32);
+    this.incarnation = scheduler.dateMs() * incarnationsPerMs + Math.floor(page.random() * incarnationsPerMs);
+    const seed = Math.floor(page.random() * 2 ** 32);
     loadGossip((Process) => {
       if (this.#isStopped) return;
       this.#process = new Process(context, seed);

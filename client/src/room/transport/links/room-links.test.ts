@@ -58,7 +58,9 @@ function roomLinks() {
       reachability,
       isObserver: false,
       scheduler: clock,
-      topology: new RoomTopology(stub({ self, code: 'room', reachability, controlPlane: { overlay } })),
+      topology: new RoomTopology(
+        stub({ self, identity: { room: 'room' }, reachability, controlPlane: { overlay } }),
+      ),
       tunnels: { ...requests, peers: openTunnels, hasFailed: (peer) => failedTunnels.has(peer) },
     }),
   );

@@ -18,7 +18,12 @@ function createTopology(
   maxSize = maxFullMeshSize,
 ) {
   return new RoomTopology(
-    stub({ self, code, controlPlane: { overlay }, reachability: { maxFullMeshSize: maxSize } }),
+    stub({
+      self,
+      identity: { room: code },
+      controlPlane: { overlay },
+      reachability: { maxFullMeshSize: maxSize },
+    }),
   );
 }
 

@@ -15,21 +15,18 @@ const extraLinkGraceMsPerTab = 1_000;
 /** How long a tab must have enough other links before it releases its extra ones, in real ms. */
 const releaseExtraLinksAfterMs = 30_000;
 
-/** The room's `code` seeds the order of the ring. */
-type Dependencies = RoomServices & { readonly code: string };
-
 /**
  * Chooses which tabs this tab connects to, so that broadcasts reach the whole room. A small room is a full
  * mesh, and a larger one follows the gossip overlay. A tab without gossip neighbours connects to two
  * bootstrap peers: the tabs next to it in a ring of all tabs.
  */
 export class RoomTopology {
-  readonly #context: Dependencies;
+  readonly #context: RoomServices;
   #isFull = true;
   /** The unreachable bootstrap peers that the gossip overlay has already been asked to search for. */
   #searchedContacts: ReadonlySet<NodeId> = new Set();
 
-  constructor(context: Dependencies) {
+  constructor(context: RoomServices) {
     this.#context = context;
   }
 
@@ -71,8 +68,8 @@ export class RoomTopology {
   }
 
   #contacts(tabs: readonly NodeId[]): NodeId[] {
-    const { self, code } = this.#context;
-    const ring = tabs.map((id) => ({ id, place: hashText(`${code}/${id}`) }));
+    const { self, identity } = this.#context;
+    const ring = tabs.map((id) => ({ id, place: hashText(`${identity.room}/${id}`) }));
     ring.sort((a, b) => a.place - b.place || compareIds(a.id, b.id));
     const at = ring.findIndex(({ id }) => id === self);
     return [1, ring.length - 1].flatMap((step) => ring[(at + step) % ring.length]?.id ?? []);
