@@ -85,10 +85,6 @@ export class DataPlane {
     });
   }
 
-  get #document(): RoomDocument | null {
-    return this.#context.document.version?.document ?? null;
-  }
-
   /** Applies a new version of the room document. */
   applyVersion(version: RoomDocumentVersion): void {
     const { document } = version;
@@ -110,14 +106,10 @@ export class DataPlane {
     this.#cancelResume?.();
     this.#cancelResume = null;
     this.#configureNode();
-    // A skipped version may have resumed the run. A lesson then waits for this node to report the new pause.
     const changeCount = document.changes.reduce((sum, { count }) => sum + count, 0);
-    if (
-      run?.paused === true &&
-      changeCount !== this.#appliedChanges + 1 &&
-      changeCount !== this.#appliedChanges
-    )
-      this.nodeHandle.requestKeyframe();
+    const hasSkipped = changeCount !== this.#appliedChanges && changeCount !== this.#appliedChanges + 1;
+    // A skipped version may have resumed the run. A lesson then waits for this node to report the new pause.
+    if (run?.paused === true && hasSkipped) this.nodeHandle.requestKeyframe();
     this.#appliedChanges = changeCount;
     presence.own.writeLazily(this.nodeHandle.alive ? { nodeState: run === null ? 'idle' : 'running' } : {});
   }
@@ -155,7 +147,7 @@ export class DataPlane {
   onBreakpointHit(by: NodeId, id: RunId, breakpoint: string): void {
     const { self, document, reachability } = this.#context;
     const { version } = document;
-    const run = findActiveRun(this.#document, id);
+    const run = findActiveRun(version?.document ?? null, id);
     const entry = run && findPendingBreakpoint(run, breakpoint, by);
     if (version === null || run === null || entry === null) return;
     if (entry.breakpoint.action === 'pause' && findActiveRunForNode(version.document, self)?.id === id)
@@ -213,7 +205,7 @@ export class DataPlane {
    */
   #configureNode(): void {
     const { self, groupSync } = this.#context;
-    const document = this.#document;
+    const document = this.#context.document.version?.document ?? null;
     this.#mayBeOutdated = groupSync.mayBeOutdated;
     if (document === null || this.nodeHandle === null) return;
     let run = findActiveRunForNode(document, self);

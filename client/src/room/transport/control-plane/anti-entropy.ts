@@ -39,15 +39,10 @@ export class AntiEntropy {
     const { document, presence, controlPlane } = this.#context;
     const ids = presence.sharedRecords(to).map(({ origin }) => origin);
     const selected = ids.filter((id) => buckets[hashText(id) % buckets.length]);
-    this.#collect(selected, (tabs) => {
-      const signed = document.version?.signed ?? null;
-      controlPlane.send(to, {
-        type: 'sync',
-        document: signed,
-        tabs,
-        ...(wantsReply && { requestedBuckets: buckets }),
-      });
-    });
+    const request = wantsReply && { requestedBuckets: buckets };
+    this.#collect(selected, (tabs) =>
+      controlPlane.send(to, { type: 'sync', document: document.version?.signed ?? null, tabs, ...request }),
+    );
   }
 
   /** Sends the signed records of these tabs to a neighbour, except those that may not be passed on. */
