@@ -24,19 +24,16 @@ export class SafetyMonitor {
 
   /** `storedEvents` are those that arrived before the run was known. Those of other runs are ignored. */
   constructor(run: MonitoredRun, storedEvents: readonly TraceEvent[] = []) {
-    const { id, protocol, voters, options } = run;
+    const { protocol, voters, options } = run;
     this.run = run;
     this.#checker = new TraceInvariantChecker(listTraceInvariants(protocol, options));
     this.#assignment =
       protocol === 'custom' ? new AssignmentCheck(String(Object(options).assignment), voters) : null;
-    for (const event of storedEvents.filter((each) => each.run === id)) {
-      this.#checker.add(event);
-      this.#assignment?.add(event);
-    }
+    for (const event of storedEvents) this.addEvent(event, null);
   }
 
-  /** Processes one event. `receivedMs` is its time of arrival on the page's wall clock. */
-  addEvent(event: TraceEvent, receivedMs: number): void {
+  /** Processes one event. `receivedMs` is its time of arrival on the page's wall clock, if that is known. */
+  addEvent(event: TraceEvent, receivedMs: number | null): void {
     if (event.run !== this.run.id) return;
     if (event.report === undefined && event.type !== 'gap' && !('observation' in event)) return;
     this.#checker.add(event, receivedMs);
