@@ -308,8 +308,10 @@ export class TraceExchange {
   repeatSummary(): void {
     const run = getActiveRun(this.#context.document.version?.document ?? null);
     const hasCounts = run?.faults.some(({ id }) => (this.#summary?.faultCounts[id] ?? 0) > 0);
-    if (run !== null && (run.id === this.#summary?.events[0]?.run || hasCounts))
-      this.#routineSummary.request();
+    if (run === null || (run.id !== this.#summary?.events[0]?.run && !hasCounts)) return;
+    // This page has forgotten the summary too if a conflict has briefly hidden the run.
+    this.summaries.receive(this.#context.self, this.#summary?.events ?? []);
+    this.#routineSummary.request();
   }
 
   /** Sends this node's summary and all known proofs of equivocation to a new neighbour. */
