@@ -32,6 +32,8 @@ test.each(
       9_000_177,
       // A page wakes up, and lacks the trace of a node that has delivered a broadcast meanwhile.
       9_000_318,
+      // A second Byzantine node's page shows a command that an equivocating primary has stalled.
+      9_000_623,
       463201060,
       57223514,
       17547321,

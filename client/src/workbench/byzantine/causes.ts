@@ -157,7 +157,8 @@ function explainAttack(
     return limit !== null && withholding.includes(node)
       ? { why: joinSentences(effect, limit, (strategy !== 'silent' && progress.countdown) || '') }
       : {};
-  if (limit !== null && (conflict !== null || progress.countdown || progress.stage === 'electing'))
+  // A command may then wait for ever, even without a timeout: the correct backups may never have heard of it.
+  if (limit !== null && (conflict !== null || progress.stage === 'working' || progress.stage === 'electing'))
     return {
       text: text.tooMany,
       why: joinSentences(
