@@ -53,7 +53,10 @@ export class Ledger {
   checkHandOver({ id, name, spares, room, quorate }: VirtualTab): void {
     const { protocol, voters, incoming, leader } = quorate.status();
     if (protocol !== 'raft' || room.document?.groupWork?.assignment?.activity.kind !== 'protocol') return;
-    const own = [{ id }, ...spares.values()].map((node) => node.id);
+    // A page that has returned after its removal has only the old configuration until it hears from a leader.
+    const isOutdated = (node: string): boolean =>
+      leader === null && room.run?.retired.includes(node) === true;
+    const own = [{ id }, ...spares.values()].flatMap((node) => (isOutdated(node.id) ? [] : node.id));
     if ([...voters, ...incoming, leader ?? ''].some((node) => own.includes(node)))
       this.#table.fail(`${name} still votes or leads after handing over`);
   }
