@@ -34,6 +34,8 @@ test.each(
       9_000_318,
       // A second Byzantine node's page shows a command that an equivocating primary has stalled.
       9_000_623,
+      // A page has only the copy of an entry that an equivocating leader has altered.
+      9_000_632,
       463201060,
       57223514,
       17547321,

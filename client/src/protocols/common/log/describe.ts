@@ -74,7 +74,7 @@ export function describeLog<Step extends string>(given: LogContext<Step>): Progr
   const narration = { ...state.narration, nodeTable };
   const context = { ...given, run: { ...given.run, state: { ...state, narration } } };
   const { run, episode, rules, own } = context;
-  const pending = findPending(rules, narration);
+  const pending = findPending(rules, run);
   const waiting = episode.ownCommand ?? pending?.command.text ?? null;
   const blocked = describeMissingQuorum(run, episode, waiting, rules.findCommandsInVoting !== undefined);
   if (blocked !== null) {
@@ -106,16 +106,18 @@ export function describeLog<Step extends string>(given: LogContext<Step>): Progr
 /** Returns the newest command that a leader is trying to commit. */
 function findPending(
   rules: Pick<HeadlineRules, 'findCommandsInVoting'>,
-  narration: KnownNarration,
+  { state: { narration, nodes }, isKnownByzantine }: NarratedRun,
 ): Pending | undefined {
   const inLogs = [...narration.uncommitted.values()].flatMap((entry) => {
     const leader = listClaimants(narration.nodeTable).find((node) => {
       const observation = narration.nodeTable.get(node)?.observation;
       return observation && observation.commitIndex < entry.index && hasLogEntry(observation, entry);
     });
-    return leader === undefined
-      ? []
-      : { command: entry, seenMs: entry.seenMs, votes: countHolders(narration, entry), leader };
+    if (leader === undefined) return [];
+    // A follower's copy may be one that a Byzantine leader has altered.
+    const original = nodes.get(leader)?.entries?.get(`${entry.index}/${entry.epoch}`);
+    if (isKnownByzantine(leader) && original?.text !== entry.text) return [];
+    return { command: entry, seenMs: entry.seenMs, votes: countHolders(narration, entry), leader };
   });
   // A request can have several entries or proposals, and is no longer pending once any of them has committed.
   return [...inLogs, ...(rules.findCommandsInVoting?.(narration) ?? [])].findLast(
