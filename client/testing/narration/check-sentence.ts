@@ -139,11 +139,14 @@ const leaderClaims: Claims = {
 const commandClaims: Claims = {
   // A Byzantine primary can propose a request again after it has committed.
   '@ submitted V': (parts) =>
-    parts.real.nodes.some(
-      ({ log }) =>
-        new Set(log.flatMap((entry) => (entry?.isCommitted && isNamed(parts, entry) ? [entry.request] : [])))
-          .size < parts.real.submitted.filter((command) => isNamed(parts, command)).length,
-    ),
+    parts.real.nodes.some(({ log }) => {
+      // A command that has committed out of order still waits for the earlier ones.
+      const gap = log.findIndex((entry) => entry?.isCommitted === false);
+      const done = log
+        .slice(0, gap < 0 ? undefined : gap)
+        .flatMap((entry) => (entry && isNamed(parts, entry) ? [entry.request] : []));
+      return new Set(done).size < parts.real.submitted.filter((command) => isNamed(parts, command)).length;
+    }),
   '@ V got no result|@ V must wait': wasSubmitted,
   '@ V waits for a new (leader|primary)': (parts) =>
     wasSubmitted(parts) &&

@@ -36,6 +36,8 @@ test.each(
       9_000_623,
       // A page has only the copy of an entry that an equivocating leader has altered.
       9_000_632,
+      // A command has committed, but waits for an earlier sequence number.
+      9_000_811,
       463201060,
       57223514,
       17547321,
