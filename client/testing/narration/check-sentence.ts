@@ -62,7 +62,7 @@ const quorumClaims: Claims = {
     real.nodes.some((node) =>
       node.absence === 'asleep'
         ? node.leader === node.id && listVoting(real).length < real.quorum
-        : node.isLeader && countSupporters(real, node) < real.quorum,
+        : node.isLeader && countSupporters(real, node, node.epoch) < real.quorum,
     ),
 };
 
@@ -310,8 +310,10 @@ function listVoting(real: RealCluster): readonly RealNode[] {
   );
 }
 
-function countSupporters(real: RealCluster, node: RealNode): number {
-  return listVoting(real).includes(node) ? real.countReachable(node.id, listVoting(real)) : 0;
+/** Counts the voters that a node can reach, except those that are in a later epoch than `maxEpoch`. */
+function countSupporters(real: RealCluster, node: RealNode, maxEpoch = Number.POSITIVE_INFINITY): number {
+  const voting = listVoting(real).filter(({ epoch }) => epoch <= maxEpoch);
+  return voting.includes(node) ? real.countReachable(node.id, voting) : 0;
 }
 
 function hasCaughtUp(real: RealCluster, { isUp, leader, commitIndex }: RealNode): boolean {

@@ -38,6 +38,10 @@ test.each(
       9_000_632,
       // A command has committed, but waits for an earlier sequence number.
       9_000_811,
+      // An equivocating leader has sent a no-op in place of the command that is overwritten elsewhere.
+      9_001_123,
+      // A deposed leader wakes up after its successor has stepped down.
+      9_001_102,
       463201060,
       57223514,
       17547321,

@@ -21,6 +21,8 @@ export type CommandLogEntry = SubmittedCommand & {
   readonly path?: string | undefined;
   readonly index: Index;
   readonly epoch: Epoch;
+  /** Set if a node has reported another command with the same index and epoch. */
+  readonly isDisputed?: true;
   /** When this tab first saw the entry, on its own clock. */
   readonly seenMs: number;
 };

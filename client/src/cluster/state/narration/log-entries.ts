@@ -43,7 +43,10 @@ export function applyWrittenEntries(
     if (committed !== undefined && (committed.epoch === epoch || isSameRequest(committed, entry))) continue;
     const place = `${index}/${epoch}`;
     // Followers report their copies of an entry too.
-    if (next.uncommitted.has(place)) continue;
+    const known = next.uncommitted.get(place);
+    if (known !== undefined && known.text !== text && !known.isDisputed)
+      next = { ...next, uncommitted: new Map(next.uncommitted).set(place, { ...known, isDisputed: true }) };
+    if (known !== undefined) continue;
     const retry = findRetry(rules, next, entry, when);
     const uncommitted = new Map(next.uncommitted).set(place, entry);
     evictOldest(uncommitted, maxUncommitted);
@@ -101,6 +104,8 @@ export function detectOverwrites(
   let next = narration;
   for (const entry of narration.uncommitted.values()) {
     if (hasLogEntry(before, entry) !== true || hasLogEntry(now, entry) !== false) continue;
+    // After an equivocation, the node may have had another command or a no-op in the entry's place.
+    if (entry.isDisputed || narration.internalEntries.get(entry.index)?.has(entry.epoch)) continue;
     // A new leader may have proposed the same request again, which overwrites nothing. A client's retry is a
     // different entry, so the first one is overwritten even if the retry has already committed.
     const isCommitted = [...narration.committed.values()].some(

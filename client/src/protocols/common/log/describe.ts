@@ -288,8 +288,14 @@ function explainDelay<Step extends string>(context: LogContext<Step>, entry: Com
 /** Describes the wait for the replacement of a leader that cannot collect a quorum. Returns null if it can. */
 function describeFailingLeader<Step extends string>(context: LogContext<Step>): Progress | null {
   const { run, episode } = context;
-  const leader = findLeader(run.state.narration.nodeTable) ?? '';
-  if (hasQuorum(run, episode, leader)) return null;
+  const { narration } = run.state;
+  const leader = findLeader(narration.nodeTable) ?? '';
+  // A node in a later epoch rejects the leader, whether or not this page knows of a successor.
+  const rejecting = run.quorum.voters.filter(
+    (node) => findEpoch(narration, node) > findEpoch(narration, leader),
+  );
+  if (hasQuorum(run, { ...episode, withholding: [...episode.withholding, ...rejecting] }, leader))
+    return null;
   return describeWaitForLeader(context, logText.value.unsupported(run.text.wording.leader));
 }
 
