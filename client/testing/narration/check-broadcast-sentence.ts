@@ -45,11 +45,12 @@ export const broadcastClaims: Record<string, Claim> = {
   ),
   // A page that lacks a receiver's trace names only the relays that it knows of.
   '@ relayed V to @': about(
-    ({ nodes: [from, ...receivers], relays }) =>
-      receivers.length > 0 && receivers.every(({ id }) => relays.get(id) === from?.id),
+    ({ nodes: [from, ...receivers], listSources }) =>
+      receivers.length > 0 && receivers.every(({ id }) => listSources(id).includes(from?.id ?? '')),
   ),
   '@ relayed V': about(
-    ({ nodes, relays }) => nodes.length > 1 && nodes.every(({ id }) => [...relays.values()].includes(id)),
+    ({ nodes, holders, listSources }) =>
+      nodes.length > 1 && nodes.every(({ id }) => holders.some((to) => listSources(to.id).includes(id))),
   ),
   '@ delivered an altered copy of V': about(({ lists, author, request, waiting }) =>
     lists(
@@ -57,15 +58,16 @@ export const broadcastClaims: Record<string, Claim> = {
     ),
   ),
   'All delivered @ V': about(({ lists, sender, missing }) => lists([sender]) && missing.length === 0),
-  '@ relayed it to @': about(({ real, nodes: [from], lists, relays }) =>
-    lists(
-      from ? [from] : [],
-      real.nodes.filter(({ id }) => relays.get(id) === from?.id),
-    ),
+  '@ relayed it to @': about(
+    ({ nodes: [from, ...receivers], holders, listSources }) =>
+      receivers.length > 0 &&
+      receivers.every(({ id }) => listSources(id).includes(from?.id ?? '')) &&
+      holders.every((node) => receivers.includes(node) || listSources(node.id).some((id) => id !== from?.id)),
   ),
   '@ relayed it': (parts) => about(({ relays }) => new Set(relays.values()).size === parts.n)(parts),
   'Every node got its copy directly from @': about(
-    ({ lists, sender, relays }) => lists([sender]) && relays.size === 0,
+    ({ lists, sender, holders, listSources }) =>
+      lists([sender]) && holders.every((node) => node === sender || listSources(node.id).includes(sender.id)),
   ),
   '@ sends (a copy to each node in turn|it to a few neighbours, which relay it)': about(({ lists, sender }) =>
     lists([sender]),

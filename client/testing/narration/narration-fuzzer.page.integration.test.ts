@@ -42,6 +42,8 @@ test.each(
       9_001_123,
       // A deposed leader wakes up after its successor has stepped down.
       9_001_102,
+      // A reopened page knows only of its node's second delivery of a broadcast.
+      9_001_237,
       463201060,
       57223514,
       17547321,

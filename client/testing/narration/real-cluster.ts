@@ -240,7 +240,12 @@ export class RealCluster {
       );
       if (first?.relayedBy !== undefined && id !== author) relays.set(id, first.relayedBy);
     }
-    return { ...latest, holders, relays };
+    // A restarted node may deliver it again, and a page may know only of that delivery.
+    const listSources = (id: string): readonly string[] =>
+      this.listEvents('delivery', id)
+        .filter((each) => formatBroadcastId(each) === `${author}/${request}` && each.preview === value)
+        .map(({ relayedBy }) => relayedBy ?? author);
+    return { ...latest, holders, relays, listSources };
   }
 
   isStale({ isLeader, epoch }: RealNode): boolean {
