@@ -164,11 +164,15 @@ const commandClaims: Claims = {
     ),
   '@ can’t get a quorum for it, because .*': ({ real, a }) => real.isStale(a),
   'It needs # more matching PREPAREs? from the backups': (parts) =>
-    // A count rises by one at a time, but can do so several times between two snapshots.
+    // A count rises by one at a time, but can do so several times between two snapshots, and even commit.
     parts.real.running.some((node) => {
       const before = parts.real.snapshot.before?.filter(({ id }) => id === node.id) ?? [];
       const [counts, claimed] = [countPrepares(parts, [...before, node]), parts.real.quorum - parts.n];
-      return Math.min(...counts) <= claimed && claimed <= Math.max(...counts);
+      const hasPassedQuorum =
+        counts.length > 0 &&
+        countPrepares(parts, [node]).length === 0 &&
+        node.log.some((entry) => entry?.value === parts.value && entry.isCommitted);
+      return Math.min(...counts) <= claimed && (hasPassedQuorum || claimed <= Math.max(...counts));
     }),
   'It is prepared, and the replicas exchange COMMITs': (parts) =>
     countPrepares(parts).some((count) => count >= parts.real.quorum),

@@ -44,6 +44,8 @@ test.each(
       9_001_102,
       // A reopened page knows only of its node's second delivery of a broadcast.
       9_001_237,
+      // A restarted replica collects all its votes between two snapshots.
+      9_001_301,
       463201060,
       57223514,
       17547321,
