@@ -159,8 +159,11 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
     const hasQuorum =
       findVoterSetWithoutMajority(readClusterStatus(room), (node) => room.isUp(node)) === null;
     await changeRoomDocument(room, { kind: 'exclude', run: run.id, node: given, isExcluded: true });
+    const isVoting = listActiveServers(run).some(
+      (node) => (findSpare(document, node)?.holder ?? node) === given,
+    );
     // `RunUpkeep` would wait for the other absent voters to return.
-    if (hasQuorum || !canFormQuorum(listPeople(room), (node) => room.isResponding(node))) return;
+    if (hasQuorum || !isVoting || !canFormQuorum(listPeople(room), (node) => room.isResponding(node))) return;
     const next = { protocol: run.protocol, options: run.options, turnover: { joined: [], left: [given] } };
     await promisify((done) => startGroupRun(room, document, next, done));
   }
