@@ -46,6 +46,8 @@ test.each(
       9_001_237,
       // A restarted replica collects all its votes between two snapshots.
       9_001_301,
+      // A page that has woken up misjudges a node's clock, and lacks its trace.
+      9_001_365,
       463201060,
       57223514,
       17547321,

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/protocols/core';
 import type { TrackedBroadcast } from '../../../cluster/state/narration/narration-state.js';
-import { clusterToLocalTime, eventToLocalTime } from '../../../cluster/state/view-state/clock.js';
+import { clusterToLocalTime } from '../../../cluster/state/view-state/clock.js';
 import type { ViewState } from '../../../cluster/state/view-state/state.js';
 import { isLater } from '../../../room/observation/index.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
@@ -204,7 +204,7 @@ function hasAllDeliveries(
 
 /** Returns the local time since which a node's trace is late, if it lacks a delivery that the node's summary counts. */
 function findUntracedDeliveryMs(
-  { state: { narration, clock } }: NarratedRun,
+  { state: { narration }, nowMs }: NarratedRun,
   node: NodeId,
 ): number | undefined {
   const { summary, untraced = null, traced = null } = narration.nodeTable.get(node) ?? {};
@@ -212,8 +212,8 @@ function findUntracedDeliveryMs(
     Number(each?.observation.detail['delivered'] ?? 0),
   );
   if (!summary || !isLater(summary, traced) || reported === known) return undefined;
-  const { wallMs } = untraced !== null && isLater(untraced, traced) ? untraced : summary;
-  return clock.offsets.has(node) ? eventToLocalTime(clock, node, wallMs) : Number.NEGATIVE_INFINITY;
+  // The trace is catching up if it has passed that summary.
+  return untraced !== null && isLater(untraced, traced) ? untraced.atMs : nowMs;
 }
 
 function readCount({ narration }: ViewState, node: NodeId, field: 'delivered' | 'incarnation'): number {

@@ -27,8 +27,8 @@ type Facts = {
   readonly ending: { readonly kind: 'crashed' | 'left' | 'stopped'; readonly seq: number } | null;
   /** The newest summary. The node has signed it, whereas a forwarder can forge a trace. */
   readonly summary: StateEvent | null;
-  /** The first summary that was ahead of the trace. Unless the trace has caught up, it has been late since then. */
-  readonly untraced: StateEvent | null;
+  /** The first summary that was ahead of the trace, and when it arrived: long ago, unless the node was up. */
+  readonly untraced: (Pick<Report, 'incarnation' | 'seq'> & { readonly atMs: number }) | null;
   /** The newest state in the trace. */
   readonly traced: Report | null;
   /** The highest epoch in which the node has reported any leader, or -1. */
@@ -121,7 +121,7 @@ const unknownNode: NodeKnowledge = {
 export function reduceNodes(table: NodeTable, input: NodeInput, atMs: number): NodeTable {
   const node = 'event' in input ? input.event.node : input.node;
   const before = table.get(node) ?? { ...unknownNode, sinceMs: atMs };
-  const facts = updateFacts(before, input);
+  const facts = updateFacts(before, input, before.kind === 'up' ? atMs : Number.NEGATIVE_INFINITY);
   if (facts === before && table.has(node)) return table;
   const after = conclude(before, facts, atMs);
   // To the others, it is the suspended page's node that has returned.
@@ -129,10 +129,10 @@ export function reduceNodes(table: NodeTable, input: NodeInput, atMs: number): N
   return new Map(table).set(node, isBack ? { ...after, change: { kind: 'back', atMs } } : after);
 }
 
-function updateFacts(facts: Facts, input: NodeInput): Facts {
+function updateFacts(facts: Facts, input: NodeInput, atMs: number): Facts {
   switch (input.type) {
     case 'summary':
-      return addSummary(facts, input.event);
+      return addSummary(facts, input.event, atMs);
     case 'trace':
     case 'backlog':
       return addEvent(facts, input.event, input.type === 'trace');
@@ -148,13 +148,13 @@ function updateFacts(facts: Facts, input: NodeInput): Facts {
     case 'distrusted': {
       const blank = { ...facts, ...noReports };
       return input.keepsSummary && facts.summary !== null
-        ? { ...addSummary(blank, facts.summary), hasReported: facts.hasReported }
+        ? { ...addSummary(blank, facts.summary, atMs), hasReported: facts.hasReported }
         : blank;
     }
   }
 }
 
-function addSummary(before: Facts, summary: StateEvent): Facts {
+function addSummary(before: Facts, summary: StateEvent, atMs: number): Facts {
   if (isLater(before.summary, summary)) return before;
   const isRepeat =
     !isLater(summary, before.summary) && JSON.stringify(summary) === JSON.stringify(before.summary);
@@ -162,7 +162,9 @@ function addSummary(before: Facts, summary: StateEvent): Facts {
   const facts = withReport(withIncarnation(before, summary), summary);
   // A summary that was in flight during a crash says nothing about the time after it.
   const isAlive = !['crashed', 'left'].includes(facts.contact) || facts.incarnation > before.incarnation;
-  const untraced = isLater(facts.untraced, facts.traced) ? facts.untraced : summary;
+  const untraced = isLater(facts.untraced, facts.traced)
+    ? facts.untraced
+    : { incarnation: summary.incarnation, seq: summary.seq, atMs };
   return { ...facts, summary, untraced, hasReported: facts.hasReported || isAlive };
 }
 
