@@ -48,7 +48,7 @@ const endings = new RegExp(
     '(is|are) (still )?the (new )?(leader|primary)\\.(?!.*yet to catch up)',
     'is (committed|chosen|overwritten|truncated|stuck)|violated|Two logs|two values|has been accepted|got no result',
     'Too many faults|No side has|must wait|can’t reach|All nodes are down',
-    'Submit a command|Send a value|Only a leader',
+    'Submit a command|Send a value|Only a leader|now (a voter|voters)',
     'Nothing has been|Any node can|suspects? |delivered|never reached|reached (at least )?\\d|relayed|never asks|sends nothing',
   ].join('|'),
 );
@@ -64,11 +64,8 @@ type Phone = {
 /** A period in which pages may show what was true at its start. */
 type Delay = { readonly fromMs: number; readonly toMs: number };
 
-/**
- * What the phones must show after an action. If `on` is set, only that phone can know of it. With `isEnding`, the
- * mention also ends the episode.
- */
-type Expectation = { readonly mention: RegExp; readonly on?: Phone; readonly isEnding?: boolean };
+/** What the phones must show after an action. If `on` is set, only that phone can know of it. */
+type Expectation = { readonly mention: RegExp; readonly on?: Phone };
 
 /**
  * Lets four or five friends experiment at random, while their phones lock, reload, and lack some or all traces for a while.
@@ -118,7 +115,7 @@ class NarratedTable {
     this.#starter = room.host;
     if (room.latecomers.length === 0) return this.#awaitOutcome({ mention: /./ });
     await this.#playAndInvite();
-    await this.#awaitOutcome({ mention: /now (a voter|voters)/, isEnding: true });
+    await this.#awaitOutcome({ mention: /now (a voter|voters)/ });
   }
 
   /** Lets the founder commit a value, so that the friends replace the spares in the running cluster. */
@@ -299,13 +296,12 @@ class NarratedTable {
     });
   }
 
-  async #awaitOutcome({ mention, on, isEnding = false }: Expectation): Promise<void> {
+  async #awaitOutcome({ mention, on }: Expectation): Promise<void> {
     const unaware = new Set(on === undefined ? this.#awake : [on]);
     // A slow or cut link between the last nodes of a quorum can prevent every election.
     const hasFaults = (): boolean => this.#truth.real.faults.length > 0;
     const isOver = ({ sentence }: Phone): boolean =>
       (endings.test(sentence) ||
-        (isEnding && mention.test(sentence)) ||
         (hasFaults() && /terms have had no leader|No election can succeed/.test(sentence))) &&
       /\| .|All nodes/.test(sentence);
     for (let ms = 0; ms < outcomeMs; ms += turnMs) {

@@ -48,6 +48,8 @@ test.each(
       9_001_301,
       // A page that has woken up misjudges a node's clock, and lacks its trace.
       9_001_365,
+      // Nobody notices a short lock, so the sentence about the new voters stays.
+      9_001_538,
       463201060,
       57223514,
       17547321,
