@@ -50,6 +50,8 @@ test.each(
       9_001_365,
       // Nobody notices a short lock, so the sentence about the new voters stays.
       9_001_538,
+      // A page wakes up to buffered traces of a vote that has long ended.
+      9_001_597,
       463201060,
       57223514,
       17547321,

@@ -69,7 +69,11 @@ export function computePbftPrepareProgress(narration: KnownNarration): readonly 
   const { proposals, nodeTable } = narration;
   const view = findLatestLedEpoch(nodeTable);
   const shown = listCurrentStates(narration).flatMap(([, { slots }]) => slots ?? []);
-  const executed = Math.max(0, ...shown.map((slots) => slots.executed));
+  // A page that has just woken up may still be receiving the trace of a vote that has long ended.
+  const reported = [...nodeTable.values()].flatMap(({ summary, lateSinceMs }) =>
+    Number.isFinite(lateSinceMs) ? [] : Number(summary?.observation.detail['executed']) || 0,
+  );
+  const executed = Math.max(0, ...reported, ...shown.map((slots) => slots.executed));
   const found = new Map<number, CommandInVoting>();
   for (const { sequence, epoch, digest, commands, seenMs } of proposals.values()) {
     const [command] = commands;

@@ -203,17 +203,12 @@ function hasAllDeliveries(
 }
 
 /** Returns the local time since which a node's trace is late, if it lacks a delivery that the node's summary counts. */
-function findUntracedDeliveryMs(
-  { state: { narration }, nowMs }: NarratedRun,
-  node: NodeId,
-): number | undefined {
-  const { summary, untraced = null, traced = null } = narration.nodeTable.get(node) ?? {};
+function findUntracedDeliveryMs({ state: { narration } }: NarratedRun, node: NodeId): number | undefined {
+  const { summary, lateSinceMs, traced = null } = narration.nodeTable.get(node) ?? {};
   const [reported, known] = [summary, traced].map((each) =>
     Number(each?.observation.detail['delivered'] ?? 0),
   );
-  if (!summary || !isLater(summary, traced) || reported === known) return undefined;
-  // The trace is catching up if it has passed that summary.
-  return untraced !== null && isLater(untraced, traced) ? untraced.atMs : nowMs;
+  return isLater(summary ?? null, traced) && reported !== known ? lateSinceMs : undefined;
 }
 
 function readCount({ narration }: ViewState, node: NodeId, field: 'delivered' | 'incarnation'): number {

@@ -65,6 +65,13 @@ describe('the table of nodes', () => {
         });
   });
 
+  test('dates a late trace by the first summary that it lacks', () => {
+    const at = (seq: number) => summary('a', {}, { seq });
+    const caughtUp = [at(1), trace('a', {}, { seq: 1 })];
+    expect(readA(at(1), at(2))?.lateSinceMs).toBe(Number.NEGATIVE_INFINITY);
+    expect(readA(...caughtUp, at(2), at(4), trace('a', {}, { seq: 3 }), at(5))?.lateSinceMs).toBe(2);
+  });
+
   test('keeps the traced progress when a summary overtakes the trace', () => {
     const progress = { b: { match: 1, next: 2 } };
     const known = readA(summary('a', { lastIndex: 2 }, { seq: 2 }), trace('a', { lastIndex: 1, progress }));

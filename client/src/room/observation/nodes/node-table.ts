@@ -27,8 +27,8 @@ type Facts = {
   readonly ending: { readonly kind: 'crashed' | 'left' | 'stopped'; readonly seq: number } | null;
   /** The newest summary. The node has signed it, whereas a forwarder can forge a trace. */
   readonly summary: StateEvent | null;
-  /** The first summary that was ahead of the trace, and when it arrived: long ago, unless the node was up. */
-  readonly untraced: (Pick<Report, 'incarnation' | 'seq'> & { readonly atMs: number }) | null;
+  /** Since when the summaries have been ahead of the trace, if they are. It is -Infinity unless the node was up then. */
+  readonly lateSinceMs: number;
   /** The newest state in the trace. */
   readonly traced: Report | null;
   /** The highest epoch in which the node has reported any leader, or -1. */
@@ -92,14 +92,7 @@ export type NodeInput =
   /** The node's trace may have been forged. Its summary is kept only if the node itself is trusted. */
   | { readonly type: 'distrusted'; readonly node: NodeId; readonly keepsSummary: boolean };
 
-const noReports = {
-  incarnation: 0,
-  ending: null,
-  summary: null,
-  untraced: null,
-  traced: null,
-  ledEpoch: -1,
-} as const;
+const noReports = { incarnation: 0, ending: null, summary: null, traced: null, ledEpoch: -1 } as const;
 
 const unknownNode: NodeKnowledge = {
   ...noReports,
@@ -107,6 +100,7 @@ const unknownNode: NodeKnowledge = {
   observation: null,
   contact: 'responding',
   firstIncarnation: 0,
+  lateSinceMs: 0,
   hasReported: false,
   isOverdue: false,
   sinceMs: 0,
@@ -162,10 +156,8 @@ function addSummary(before: Facts, summary: StateEvent, atMs: number): Facts {
   const facts = withReport(withIncarnation(before, summary), summary);
   // A summary that was in flight during a crash says nothing about the time after it.
   const isAlive = !['crashed', 'left'].includes(facts.contact) || facts.incarnation > before.incarnation;
-  const untraced = isLater(facts.untraced, facts.traced)
-    ? facts.untraced
-    : { incarnation: summary.incarnation, seq: summary.seq, atMs };
-  return { ...facts, summary, untraced, hasReported: facts.hasReported || isAlive };
+  const lateSinceMs = isLater(before.summary, before.traced) ? before.lateSinceMs : atMs;
+  return { ...facts, summary, lateSinceMs, hasReported: facts.hasReported || isAlive };
 }
 
 function addEvent(before: Facts, event: TraceEvent, isRecent: boolean): Facts {
