@@ -400,7 +400,11 @@ class Evening {
     const isLongOutage = (this.#offline.get(tab) ?? 0) - table.nowMs > pressMs;
     const mustFail = isLongOutage && seated.some((node) => node !== tab.id);
     table.act(async () => {
-      await (assigns ? groups.start(activity) : groups.restart(free));
+      await (assigns ? groups.start(activity) : groups.restart(free)).catch((error: unknown) => {
+        const isUnconfirmed = error instanceof QuorateError && error.code === 'unreachable';
+        if (isUnconfirmed && !this.#offline.has(tab)) this.#ledger.recordUnconfirmedChoice(activity);
+        throw error;
+      });
       table.note(`${tab.name}’s press is acknowledged`);
       if (mustFail) table.fail(`${tab.name}’s press without Wi-Fi has taken effect`);
       if (tab.isOpen) this.#ledger.recordChoice(tab);

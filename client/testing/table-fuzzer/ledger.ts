@@ -1,4 +1,5 @@
 import { getOwn } from '@quorate/protocols/core';
+import type { GroupActivity } from '../../src/api/types.js';
 import { getMinFaultTolerantVoterCount } from '../../src/cluster/state/membership/voters.js';
 import type { Table } from '../lab-fuzzer/table.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
@@ -15,6 +16,13 @@ type Acknowledged = {
 type Commit = { readonly run: string; readonly path: string };
 
 const getSerial = ({ room }: VirtualTab) => room.document?.groupWork?.assignment?.serial;
+
+function showsChoice({ room }: VirtualTab, kind: string | undefined, protocol: string | undefined): boolean {
+  return (
+    room.document?.groupWork?.assignment?.activity.kind === kind &&
+    (protocol === undefined || room.run?.protocol === protocol)
+  );
+}
 
 /** Records what the people at a table have been promised, and checks their pages against it. */
 export class Ledger {
@@ -77,10 +85,18 @@ export class Ledger {
     const { run, document } = author.room;
     const { activity } = document?.groupWork?.assignment ?? {};
     const protocol = activity?.kind === 'protocol' ? (run?.protocol ?? activity.protocol) : undefined;
-    const isKept = (tab: VirtualTab): boolean =>
-      tab.room.document?.groupWork?.assignment?.activity.kind === activity?.kind &&
-      (protocol === undefined || tab.room.run?.protocol === protocol);
+    const isKept = (tab: VirtualTab): boolean => showsChoice(tab, activity?.kind, protocol);
     this.#choice = { author, description: protocol ?? 'the lab', atMs: this.#table.nowMs, isKept };
+  }
+
+  /** Records a choice whose confirmation has timed out. A witness may have adopted it just in time. */
+  recordUnconfirmedChoice(activity: GroupActivity): void {
+    const earlier = this.#choice;
+    const protocol = activity.kind === 'protocol' ? activity.protocol : undefined;
+    this.#choice = earlier && {
+      ...earlier,
+      isKept: (tab) => earlier.isKept(tab) || showsChoice(tab, activity.kind, protocol),
+    };
   }
 
   /** Checks what must hold at all times. Call it in every turn. */

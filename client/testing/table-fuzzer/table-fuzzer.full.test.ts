@@ -1,7 +1,6 @@
 import { test } from 'vitest';
 import { fuzzTable } from './fuzz-table.js';
 
-test.each([1, 2, 3, 4, 5, 6, 6000142, 9500321, 9500437, 9500574, 9501059, 113951576, 374539579, 805074845])(
-  'a table survives seed %i',
-  (seed) => fuzzTable(seed),
-);
+test.each([
+  1, 2, 3, 4, 5, 6, 6000142, 9500321, 9500437, 9500574, 9501059, 9501280, 113951576, 374539579, 805074845,
+])('a table survives seed %i', (seed) => fuzzTable(seed));
