@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { QuorateError } from '../../../api/error.js';
 import type { Room } from '../../room.js';
-import { type DoneCallback, isFreeCluster, listSpares, proposalTimeoutMs } from '../../state/index.js';
+import { type DoneCallback, listSpares, proposalTimeoutMs } from '../../state/index.js';
 
 /** Real ms between two checks, between two requests, and until the spares must be registered and linked. */
 const waitMs = { check: 20, repeat: 1_000, registered: 15_000, linked: 60_000 } as const;
@@ -25,11 +25,7 @@ export function requestSpares(room: Room, holder: NodeId, count: number, done: D
   let repeatAtMs = 0;
   let reply: QuorateError | null | undefined;
   let connectedAtMs = startMs;
-  const run = room.run?.id;
   const check = (): void => {
-    // A repeated request would keep the spares running throughout a run that has no use for them.
-    if (isFreeCluster(room.document) && room.run?.id !== run)
-      return done(new QuorateError('conflict', 'Another member has just started a run.'));
     const hasTablemates = (room.document?.group?.members.length ?? 0) > 1;
     if (hasTablemates && scheduler.now() - connectedAtMs > proposalTimeoutMs)
       return done(

@@ -9,6 +9,7 @@ import {
   listActiveServers,
   listGroupNodes,
   listSpares,
+  proposalTimeoutMs,
   type Signer,
   type Spare,
   spareNames,
@@ -17,6 +18,8 @@ import { checkOnChange } from '../check-on-change.js';
 import { countReserveSpares, countSpareSlots, createSpareRegistrar, registerSpare } from './registration.js';
 
 const retryMs = 2_000;
+/** How long a request holds, in real ms. Its sender repeats it until the spares respond, and then needs a witness for their run. */
+const requestMs = 2 * proposalTimeoutMs;
 
 /** Runs the spare nodes that this tab holds: those of the latest run, and those that were requested for the next. */
 export class SpareKeeper {
@@ -29,7 +32,7 @@ export class SpareKeeper {
   readonly #admitted = new Set<number>();
   /** The keys with which spares have started. The room document loses their entries if its version loses a conflict. */
   readonly #signers = new Map<number, Signer>();
-  #request = { lastSlot: -1, occasion: '' };
+  #request = { lastSlot: -1, occasion: '', untilMs: 0 };
   #retryAtMs = 0;
   #isStopped = false;
 
@@ -60,7 +63,9 @@ export class SpareKeeper {
     const mayAsk =
       isHostOrCoHost(room.admission.policy, from) || listGroupNodes(room.document)?.includes(from);
     if (!mayAsk || lastSlot >= countSpareSlots(room, room.self)) return createPermissionDeniedError();
-    this.#request = { lastSlot, occasion: this.#occasion };
+    const { scheduler } = room.page;
+    this.#request = { lastSlot, occasion: this.#occasion, untilMs: scheduler.now() + requestMs };
+    scheduler.after(requestMs + 1, () => this.#update());
     for (const slot of this.#moved) if (slot <= lastSlot && !this.#responds(slot)) this.#moved.delete(slot);
     this.#update();
     return null;
@@ -102,8 +107,10 @@ export class SpareKeeper {
   }
 
   #update(): void {
+    const isOver =
+      this.#request.occasion !== this.#occasion || this.#room.page.scheduler.now() >= this.#request.untilMs;
     // The same occasion can recur, because retired servers return.
-    if (this.#request.occasion !== this.#occasion) this.#request.lastSlot = -1;
+    if (isOver) this.#request.lastSlot = -1;
     for (const slot of spareNames.keys()) {
       const stop = this.#running.get(slot);
       if (this.#responds(slot)) this.#admitted.add(slot);
