@@ -117,16 +117,18 @@ function announceViolations(room: Room, getVerdict: (run: RunEntry) => SafetyRep
 /** Sends a signer the version whose lock or removals its own version has overwritten, so that it restores them. */
 function returnOutrankedRules(room: Room): void {
   let held = room.roomVersion;
-  let unsent: { readonly to: NodeId; readonly version: RoomDocumentVersion } | null = null;
+  let lost: { readonly to: NodeId; readonly version: RoomDocumentVersion; isSent: boolean } | null = null;
   room.onChange(() => {
     const next = room.roomVersion;
     if (held && next && held !== next && overwritesRules(next.document, held.document))
-      unsent = { to: next.signer, version: held };
+      lost = { to: next.signer, version: held, isSent: false };
     held = next;
-    if (unsent === null || !room.reachability.peers.has(unsent.to)) return;
-    const { to, version } = unsent;
-    unsent = null;
-    room.sendVersion(to, version);
+    if (lost && next && !overwritesRules(next.document, lost.version.document)) lost = null;
+    if (lost === null) return;
+    // It is sent again on every new link, because a signer that was offline replaces its old one.
+    const isLinked = room.reachability.peers.has(lost.to);
+    if (isLinked && !lost.isSent) room.sendVersion(lost.to, lost.version);
+    lost.isSent = isLinked;
   });
 }
 

@@ -8,8 +8,8 @@ beforeEach(() => {
 });
 
 describe('the removal and lock of a co-host who has left', () => {
-  async function openClass() {
-    const sim = new PhoneRoom(5, 1, 30, {});
+  async function openClass(seed = 1) {
+    const sim = new PhoneRoom(5, seed, 30, {});
     const [ada, eve, jun, minji] = [sim.tab(1), sim.tab(2), sim.tab(3), sim.tab(4)];
     const { members } = sim.host.quorate;
     await sim.waitFor(members.appoint(ada.id));
@@ -24,8 +24,14 @@ describe('the removal and lock of a co-host who has left', () => {
     return { sim, eve, jun, minji, restrict };
   }
 
-  test.each(['remove', 'readmit'] as const)('outlast the offline host’s request to %s', async (request) => {
-    const { sim, eve, jun, minji, restrict } = await openClass();
+  // With most seeds, the host's old link still delivers its version, and then fails.
+  test.each([
+    ['remove', 1],
+    ['remove', 2],
+    ['remove', 3],
+    ['readmit', 1],
+  ] as const)('outlast the offline host’s request to %s (seed %i)', async (request, seed) => {
+    const { sim, eve, jun, minji, restrict } = await openClass(seed);
     sim.disconnect(sim.host, 40_000);
     await sim.advanceWithPromises(25_000);
     await restrict();
