@@ -52,6 +52,8 @@ test.each(
       9_001_538,
       // A page wakes up to buffered traces of a vote that has long ended.
       9_001_597,
+      // One of two replicas that want a new primary is isolated.
+      9_001_899,
       463201060,
       57223514,
       17547321,

@@ -9,7 +9,8 @@ import type { KnownNarration } from '../../cluster/state/narration/narration-sta
 import type { TraceRules } from '../../cluster/state/trace-rules.js';
 import { findLatestLedEpoch } from '../../room/observation/index.js';
 import type { CommandInVoting } from '../common/log/headline-rules.js';
-import type { NarratedRun } from '../protocol-view.js';
+import { hasQuorum } from '../common/quorum.js';
+import type { Episode, NarratedRun } from '../protocol-view.js';
 import { pbftText, sequencesText } from './text.js';
 
 /** Names the replicas that have started a view change without the others. Returns null if there are none. */
@@ -29,15 +30,20 @@ export function describeLoneViewChange({
 
 /**
  * Says what a view change waits for if no other replica will join it. One joins when its own timer expires, or when
- * f + 1 others have asked (PBFT paper, section 4.5.2). Returns null if either can happen without a new request.
+ * f + 1 others' requests reach it (PBFT paper, section 4.5.2). Returns null if either can happen without a new request.
  */
-export function explainStalledViewChange({ state, quorum: { voters, needed } }: NarratedRun): string | null {
+export function explainStalledViewChange(run: NarratedRun, episode: Episode): string | null {
+  const { state, quorum } = run;
   const running = listCurrentStates(state.narration);
-  const changing = running.filter(([, { role }]) => role === 'view-change');
+  const changing = running.filter(
+    ([node, { role }]) => role === 'view-change' && hasQuorum(run, episode, node),
+  );
   const hasTimer = running.some(
     ([node, { role }]) => role === 'backup' && state.nodes.get(node)?.timers['view'],
   );
-  return hasTimer || changing.length > voters.length - needed ? null : pbftText.value.noLeaderWhy;
+  return hasTimer || changing.length > quorum.voters.length - quorum.needed
+    ? null
+    : pbftText.value.noLeaderWhy;
 }
 
 /**

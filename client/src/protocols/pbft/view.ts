@@ -49,7 +49,7 @@ export const pbftView: ProtocolView = createLogView({
     findCommandsInVoting: computePbftPrepareProgress,
     findTimeoutMs: ({ timers, observation }) =>
       observation?.role === 'primary' ? undefined : timers['view']?.dueMs,
-    explainLeadership: (run, _, step) =>
-      step === undefined ? describeLoneViewChange(run) : explainStalledViewChange(run),
+    explainLeadership: (run, episode, step) =>
+      step === undefined ? describeLoneViewChange(run) : explainStalledViewChange(run, episode),
   },
 });
