@@ -54,6 +54,10 @@ test.each(
       9_001_597,
       // One of two replicas that want a new primary is isolated.
       9_001_899,
+      // A reopened page knows of no broadcast, because every node that had it has crashed.
+      9_001_987,
+      // A page has only a crashed Byzantine sender's other value.
+      9_002_047,
       463201060,
       57223514,
       17547321,

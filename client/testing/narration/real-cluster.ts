@@ -227,7 +227,12 @@ export class RealCluster {
       const request = `${originIncarnation}/${sequence}`;
       if (!firsts.has(author + request)) firsts.set(author + request, { author, request, value });
     }
-    const latest = [...firsts.values()].findLast(({ value }) => matches(value));
+    // A page may know only a Byzantine sender's other value, which is that sender's too.
+    const others = this.listEvents('delivery').flatMap(
+      ({ origin: author, originIncarnation, sequence, preview: value }) =>
+        this.node(author).wasByzantine ? { author, request: `${originIncarnation}/${sequence}`, value } : [],
+    );
+    const latest = [...others, ...firsts.values()].findLast(({ value }) => matches(value));
     if (latest === undefined) return undefined;
     const { author, request, value } = latest;
     const holders = this.nodes.filter(({ log }) =>

@@ -37,7 +37,7 @@ export function describeBroadcast(
   const [id, broadcast] = [...broadcasts].at(-1) ?? [];
   if (id === undefined || broadcast === undefined) {
     const isKnown =
-      nodes.some((node) => hasAllDeliveries(run, node)) &&
+      run.quorum.voters.every((node) => hasAllDeliveries(run, node)) &&
       !nodes.some((node) => readCount(state, node, 'delivered') > 0);
     return { stage: 'idle', text: isKnown ? text.nothing : text.prompt, why: text.nothingWhy };
   }
