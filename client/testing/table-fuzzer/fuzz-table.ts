@@ -340,10 +340,17 @@ class Evening {
     table.note(`${tab.name} hands over`);
     away.add(tab);
     this.#leavers.add(tab);
+    const isLast = (): boolean => listStayingMembers(tab.quorate.room()).length === 0;
+    // A newcomer may get a seat between the end of the hand-over and the end of that turn.
+    let wasLast = false;
+    const unsubscribe = tab.room.onChange(() => {
+      wasLast ||= isLast();
+    });
     table.act(async () => {
       try {
         await tab.quorate.groups.handOver(waiting.signal);
       } finally {
+        unsubscribe();
         cancelTimeout();
         away.delete(tab);
         this.#leavers.delete(tab);
@@ -351,8 +358,7 @@ class Evening {
       const isWitness = (each: VirtualTab): boolean =>
         each !== tab && each.isOpen && !away.has(each) && receivesRecords(each, tab);
       // The last people have nobody to hand over to, and the evening needs them.
-      const isLast = listStayingMembers(tab.quorate.room()).length === 0;
-      if (isLast || !room.students.some(isWitness)) return waiting.abort();
+      if (wasLast || isLast() || !room.students.some(isWitness)) return waiting.abort();
       this.#ledger.checkHandOver(tab);
       this.#sayGoodbye(tab);
     });
