@@ -58,6 +58,8 @@ test.each(
       9_001_987,
       // A page has only a crashed Byzantine sender's other value.
       9_002_047,
+      // One node equivocates, and a broadcast waits for another that is silent.
+      9_002_282,
       463201060,
       57223514,
       17547321,

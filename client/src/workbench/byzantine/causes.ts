@@ -126,7 +126,9 @@ function explainAttack(
   const isDecided = progress.stage === 'decided';
   if (!toleratesByzantine(stores.cluster)) {
     if (isDecided && isHarmlessFollower(stores, run, attack)) return { why: text.needsLeader };
-    if (conflict !== null && progress.stage !== 'electing') return { why: conflict };
+    // The protocol's own reason says better why a value is held up by an election or by a silent node.
+    const isHeldUp = progress.stage === 'electing' || (withholding.length > 0 && !isDecided);
+    if (conflict !== null && !isHeldUp) return { why: conflict };
   }
   const effect =
     conflict ??
