@@ -61,7 +61,11 @@ const quorumClaims: Claims = {
   'The (leader|primary) has no quorum': ({ real }) =>
     real.nodes.some((node) =>
       node.absence === 'asleep'
-        ? node.leader === node.id && listVoting(real).length < real.quorum
+        ? node.leader === node.id &&
+          real.countReachable(
+            node.id,
+            listVoting(real).filter(({ epoch }) => epoch <= node.epoch),
+          ) < real.quorum
         : node.isLeader && countSupporters(real, node, node.epoch) < real.quorum,
     ),
 };

@@ -60,6 +60,10 @@ test.each(
       9_002_047,
       // One node equivocates, and a broadcast waits for another that is silent.
       9_002_282,
+      // A node's last entry has been overwritten, and a reopened page has only its summary.
+      9_002_469,
+      // The leader is asleep, one node is isolated, and another has a higher ballot.
+      9_002_523,
       463201060,
       57223514,
       17547321,

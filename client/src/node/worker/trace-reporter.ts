@@ -225,7 +225,9 @@ function significantFields({
 }: State): readonly unknown[] {
   const { role, epoch, leader, lastIndex, commitIndex, appliedIndex, voters, incoming, learners } =
     observation;
-  const fields = [role, epoch, leader, lastIndex, commitIndex, appliedIndex, voters, incoming, learners];
+  // An overwrite can leave the log's length unchanged.
+  const log = [lastIndex, observation.logEpochs.at(-1), observation.accepted];
+  const fields = [role, epoch, leader, log, commitIndex, appliedIndex, voters, incoming, learners];
   const details = [hasPendingRequest(observation), observation.detail['suspects']];
   return [run, applied, decided, tally, timeoutScale, ...details, ...fields];
 }
