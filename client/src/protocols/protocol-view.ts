@@ -55,10 +55,11 @@ export type Progress = ExplainedSentence & {
    * - `electing`: it lacks a leader with a quorum.
    * - `working`: a command is under way.
    * - `blocked`: a command cannot finish until a fault is repaired.
+   * - `catching-up`: a node that has returned is behind the leader.
    * - `changed`: it has a new leader, or has repaired a log.
    * - `decided`: the latest command is committed, chosen or delivered.
    */
-  readonly stage: 'idle' | 'electing' | 'working' | 'blocked' | 'changed' | 'decided';
+  readonly stage: 'idle' | 'electing' | 'working' | 'blocked' | 'catching-up' | 'changed' | 'decided';
   /** The countdown to a timeout that may end the wait. */
   readonly countdown?: string;
 };

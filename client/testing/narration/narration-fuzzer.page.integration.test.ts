@@ -64,6 +64,8 @@ test.each(
       9_002_469,
       // The leader is asleep, one node is isolated, and another has a higher ballot.
       9_002_523,
+      // A restarted replica cannot catch up, because the other three are Byzantine.
+      9_002_699,
       463201060,
       57223514,
       17547321,

@@ -47,6 +47,7 @@ export function listByzantineCauses(stores: Stores, run: NarratedRun): readonly 
       (progress?.stage === 'idle' || progress?.stage === 'decided')
     )
       return { why: text.needsColluders(run.quorum.voters.length - run.quorum.needed + 1) };
+    if (progress?.stage === 'catching-up') return explainLag(stores, run, nodes, progress);
     const submittedMs = findLatestSubmission(run.state.narration)?.seenMs ?? Number.NEGATIVE_INFINITY;
     if (progress?.stage === 'idle' && submittedMs < seenMs)
       return { text: '', why: describeNextStep(stores, run, shown) };
@@ -98,6 +99,30 @@ function isHarmlessFollower(
   );
 }
 
+/** Counts the voters that are down or Byzantine. `limit` says that they are too many, or is null. */
+function countFaults({ state, quorum: { voters, needed } }: NarratedRun, byzantine: readonly NodeId[]) {
+  const isFaulty = (node: NodeId) =>
+    byzantine.includes(node) || state.narration.nodeTable.get(node)?.kind !== 'up';
+  const [faulty, tolerated] = [voters.filter(isFaulty).length, voters.length - needed];
+  return {
+    faulty,
+    limit: faulty > tolerated ? behaviourText.value.limit(voters.length, tolerated, faulty) : null,
+  };
+}
+
+/** A replica catches up from f + 1 matching replies, which too many Byzantine ones can prevent. */
+function explainLag(
+  { cluster }: Stores,
+  run: NarratedRun,
+  byzantine: readonly NodeId[],
+  { why }: Progress,
+): Partial<ExplainedSentence> {
+  const { limit } = countFaults(run, byzantine);
+  return limit !== null && toleratesByzantine(cluster)
+    ? { text: behaviourText.value.tooMany, why: joinSentences(limit, why) }
+    : {};
+}
+
 /** One node's behaviour, with all Byzantine `nodes` and the time of the latest command. */
 type Attack = Announcement & {
   readonly nodes: readonly NodeId[];
@@ -115,7 +140,7 @@ function explainAttack(
   const text = behaviourText.value;
   const { node, nodes, strategy, withholding, submittedMs } = attack;
   const { voters, needed } = run.quorum;
-  const { events, nodeTable } = run.state.narration;
+  const { events } = run.state.narration;
   // The messages so far concern the previous command if the user's own has not reached a node yet.
   const own = stores.commands.visibleLastMessage;
   const isPrevious = own?.outcome.type === 'waiting' && own.changedMs > submittedMs;
@@ -138,9 +163,7 @@ function explainAttack(
         ? text.forged
         : '');
   if (getProtocolKind(stores.cluster) !== 'log') return {};
-  const faulty = voters.filter((each) => nodes.includes(each) || nodeTable.get(each)?.kind !== 'up').length;
-  const limit =
-    faulty > voters.length - needed ? text.limit(voters.length, voters.length - needed, faulty) : null;
+  const { faulty, limit } = countFaults(run, nodes);
   if (isDecided) {
     if (strategy === 'colluding' && effect === '' && limit !== null)
       return { why: joinSentences(limit, text.submitAgain) };

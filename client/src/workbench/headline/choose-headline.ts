@@ -98,7 +98,7 @@ function narrateEpisode(stores: Stores, run: NarratedRun): HeadlineText | null {
   const progress = (own && describeOwnCommand(stores, run, own, reported)) ?? reported;
   if (cause === undefined) return progress;
   // While a command is held up, the reason may be an older fault.
-  const isHeldUp = ['working', 'blocked', 'electing'].includes(progress?.stage ?? '');
+  const isHeldUp = ['working', 'blocked', 'electing', 'catching-up'].includes(progress?.stage ?? '');
   const { explain } =
     (isHeldUp && !cause.explain && causes.find((each) => each.isFault && each.explain)) || cause;
   const { text = '', why = '' } = { ...progress, ...explain?.(progress) };

@@ -360,7 +360,7 @@ function describeLeader<Step extends string>(
     const reported = narration.nodeTable.get(node)?.observation;
     return reported?.leader !== leader || reported.commitIndex < commitIndex;
   });
-  if (behind.length > 0) return say('idle', 'is', text.catchingUp(behind.map(run.name)));
+  if (behind.length > 0) return say('catching-up', 'is', text.catchingUp(behind.map(run.name)));
   if (previous !== undefined && returned.includes(previous.node))
     return say(
       'idle',
