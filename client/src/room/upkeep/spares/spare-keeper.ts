@@ -6,6 +6,7 @@ import {
   createFailureLogger,
   createPermissionDeniedError,
   findSpare,
+  isFreeCluster,
   listActiveServers,
   listGroupNodes,
   listSpares,
@@ -18,7 +19,7 @@ import { checkOnChange } from '../check-on-change.js';
 import { countReserveSpares, countSpareSlots, createSpareRegistrar, registerSpare } from './registration.js';
 
 const retryMs = 2_000;
-/** How long a request holds, in real ms. Its sender repeats it until the spares respond, and then needs a witness for their run. */
+/** How long a request holds in a free cluster, in real ms. Its sender repeats it until the spares respond, and then needs a witness for their run. */
 const requestMs = 2 * proposalTimeoutMs;
 
 /** Runs the spare nodes that this tab holds: those of the latest run, and those that were requested for the next. */
@@ -64,7 +65,9 @@ export class SpareKeeper {
       isHostOrCoHost(room.admission.policy, from) || listGroupNodes(room.document)?.includes(from);
     if (!mayAsk || lastSlot >= countSpareSlots(room, room.self)) return createPermissionDeniedError();
     const { scheduler } = room.page;
-    this.#request = { lastSlot, occasion: this.#occasion, untilMs: scheduler.now() + requestMs };
+    // A teacher may add spares long before starting a run.
+    const untilMs = isFreeCluster(room.document) ? scheduler.now() + requestMs : Number.POSITIVE_INFINITY;
+    this.#request = { lastSlot, occasion: this.#occasion, untilMs };
     scheduler.after(requestMs + 1, () => this.#update());
     for (const slot of this.#moved) if (slot <= lastSlot && !this.#responds(slot)) this.#moved.delete(slot);
     this.#update();

@@ -256,3 +256,10 @@ describe('a small table whose teacher has closed their tab', () => {
     await commit(sim, sim.tab(2));
   });
 });
+
+it('spares that a teacher has added wait for the run', async () => {
+  const sim = createSimulatedRoom(1, 1, { hasSpares: true });
+  await sim.waitFor(sim.host.quorate.provideSpares(3));
+  sim.advance(60_000);
+  expect(listOpenSpares(sim.host)).toHaveLength(3);
+});
