@@ -325,6 +325,11 @@ test('a table continues without a voter whose seat a stale host’s version has 
   room.advance(40_000);
   expect(ada.quorate.status().voters).toContain(di.id);
   expect(ada.quorate.room().group?.members).not.toContain(di.id);
+  for (const tab of [cy, ed]) tab.close();
+  room.advance(10_000);
+  await expect(ada.quorate.groups.continueWithout(di.id)).rejects.toMatchObject({ code: 'unreachable' });
+  for (const tab of [cy, ed]) tab.open();
+  room.advance(10_000);
   await room.waitFor(ada.quorate.groups.continueWithout(di.id));
   expectVoters('Ada', 'Cy', 'Ed');
   expect(await put(ed, 'tea')).toMatchObject({ ok: true });

@@ -158,12 +158,15 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
     if (room.isResponding(given)) throw new QuorateError('not-allowed', 'That member is present.');
     const hasQuorum =
       findVoterSetWithoutMajority(readClusterStatus(room), (node) => room.isUp(node)) === null;
+    const staying = listPeople(room).filter((node) => node !== given);
+    const canRestart = canFormQuorum(staying, (node) => room.isResponding(node));
+    // Only a member can be recorded as absent.
+    if (!hasQuorum && !canRestart && !document.group?.members.includes(given))
+      throw new QuorateError('unreachable', 'Too few members are present. Try again when more are back.');
     await changeRoomDocument(room, { kind: 'exclude', run: run.id, node: given, isExcluded: true });
-    const isVoting = listActiveServers(run).some(
-      (node) => (findSpare(document, node)?.holder ?? node) === given,
-    );
+    const holders = listActiveServers(run).map((node) => findSpare(document, node)?.holder ?? node);
     // `RunUpkeep` would wait for the other absent voters to return.
-    if (hasQuorum || !isVoting || !canFormQuorum(listPeople(room), (node) => room.isResponding(node))) return;
+    if (hasQuorum || !canRestart || !holders.includes(given)) return;
     const next = { protocol: run.protocol, options: run.options, turnover: { joined: [], left: [given] } };
     await promisify((done) => startGroupRun(room, document, next, done));
   }
