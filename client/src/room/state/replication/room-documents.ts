@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/protocols/core';
-import type { Group } from '../../../api/types.js';
+import type { Group, GroupAssignment } from '../../../api/types.js';
 import { Listeners } from '../../../net/index.js';
 import { isActivityChange } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
@@ -163,11 +163,8 @@ export class RoomDocuments {
       const history = this.#history.concat(visited?.lastSigned ?? []);
       this.group =
         key && this.#follow(new GroupDocumentReplica(this.#options, room, key, history, this.records));
-      const seen = assignment?.replaces;
-      replaced?.close(
-        key?.assignment === replaced.key.assignment ? null : room.signer,
-        seen?.serial === replaced.key.assignment && seen.group === replaced.key.number ? seen : undefined,
-      );
+      const isSameActivity = key?.assignment === replaced?.key.assignment;
+      replaced?.close(isSameActivity ? null : room.signer, findSeenChanges(assignment, replaced));
     }
     this.#isMember = this.groupOf(this.#options.self) !== null;
     if (this.group !== null) {
@@ -196,6 +193,16 @@ export class RoomDocuments {
   #emit(): void {
     if (this.version !== null) this.#updated.emit(this.version);
   }
+}
+
+/** Returns the changes to a group's free cluster that the author of the next activity had, or undefined if that is unknown. */
+function findSeenChanges(next: GroupAssignment | null, { key, room }: GroupDocumentReplica) {
+  const [seen, ended] = [next?.replaces, room.document.groupWork?.assignment];
+  if (seen?.group !== key.number || next?.serial === key.assignment) return undefined;
+  if (seen.serial === key.assignment) return seen;
+  // Two activities that follow the same free cluster are in conflict.
+  const hasLost = ended?.activity.kind === 'protocol' && ended.replaces?.serial === seen.serial;
+  return hasLost ? { ...seen, changes: [] } : undefined;
 }
 
 function pauseRuns(version: RoomDocumentVersion): RoomDocumentVersion {
