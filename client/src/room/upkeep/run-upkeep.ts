@@ -89,8 +89,9 @@ export class RunUpkeep {
   #check(): void {
     const room = this.#room;
     const { document, run } = room;
-    if (this.#isBusy || !isFreeCluster(document) || room.groupSync.actingMember !== room.self) return;
+    if (this.#isBusy || !isFreeCluster(document)) return;
     if (this.#nowMs < this.#retryAtMs) return this.#requestCheck();
+    if (room.groupSync.actingMember !== room.self) return this.#reportDeparture();
     if (document.runs.length === 0)
       return this.#perform((done) => startGroupRun(room, document, {}, done, () => true));
     if (run === null) return;
@@ -107,6 +108,20 @@ export class RunUpkeep {
       const added = this.#findSpares(plan)?.filter((spare) => !plan.spares.includes(spare));
       if (added !== undefined) this.#restart(document, plan, added);
     }
+  }
+
+  /** Records a goodbye that the acting member has missed. The leaver's signed record may have been lost with its links. */
+  #reportDeparture(): void {
+    const room = this.#room;
+    const { run, document } = room;
+    const members = document?.group?.members ?? [];
+    const node = members.find((id) => room.hasLeft(id) && !run?.excluded.includes(id));
+    if (run === null || node === undefined || !members.includes(room.self)) return;
+    const key = `${run.id} ${node}`;
+    if (key !== this.#difference.key)
+      this.#difference = { key, sinceMs: this.#nowMs, pendingAtMs: -Infinity };
+    if (this.#nowMs - this.#difference.sinceMs < waitMs.limit) return this.#requestCheck();
+    this.#change({ kind: 'exclude', run: run.id, node, isExcluded: true });
   }
 
   #plan(run: RunEntry): Plan {
