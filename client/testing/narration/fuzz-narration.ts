@@ -48,10 +48,11 @@ const endings = new RegExp(
     '(is|are) (still )?the (new )?(leader|primary)\\.(?!.*yet to catch up)',
     'is (committed|chosen|overwritten|truncated|stuck)|violated|Two logs|two values|has been accepted|got no result',
     'Too many faults|No side has|must wait|can’t reach|All nodes are down',
-    'Submit a command|Send a value|Only a leader|now (a voter|voters)',
+    'Submit a command|Send a value|Only a leader',
     'Nothing has been|Any node can|suspects? |delivered|never reached|reached (at least )?\\d|relayed|never asks|sends nothing',
   ].join('|'),
 );
+const newVoters = /now (a voter|voters)/;
 
 type Phone = {
   readonly tab: VirtualTab;
@@ -88,6 +89,8 @@ class NarratedTable {
   readonly #dueChecks: (() => void)[] = [];
   readonly #transcript: string[] = [];
   #isQuiet = true;
+  /** True until the first action other than a lock, which may be too short to notice. */
+  #isUntouched = true;
   /** The last person to choose a protocol. */
   #starter: VirtualTab | undefined;
 
@@ -115,7 +118,7 @@ class NarratedTable {
     this.#starter = room.host;
     if (room.latecomers.length === 0) return this.#awaitOutcome({ mention: /./ });
     await this.#playAndInvite();
-    await this.#awaitOutcome({ mention: /now (a voter|voters)/ });
+    await this.#awaitOutcome({ mention: newVoters });
   }
 
   /** Lets the founder commit a value, so that the friends replace the spares in the running cluster. */
@@ -206,6 +209,7 @@ class NarratedTable {
           ...attacks,
         ] as const);
     this.#note(`${tab.name}: ${action}`);
+    this.#isUntouched &&= action === 'lock';
     switch (action) {
       case 'submit': {
         const value = `dish${submitted.length}`;
@@ -302,6 +306,7 @@ class NarratedTable {
     const hasFaults = (): boolean => this.#truth.real.faults.length > 0;
     const isOver = ({ sentence }: Phone): boolean =>
       (endings.test(sentence) ||
+        (this.#isUntouched && newVoters.test(sentence)) ||
         (hasFaults() && /terms have had no leader|No election can succeed/.test(sentence))) &&
       /\| .|All nodes/.test(sentence);
     for (let ms = 0; ms < outcomeMs; ms += turnMs) {

@@ -66,6 +66,8 @@ test.each(
       9_002_523,
       // A restarted replica cannot catch up, because the other three are Byzantine.
       9_002_699,
+      // A page that wakes up receives a leader's old batches of different lengths.
+      9_002_778,
       463201060,
       57223514,
       17547321,

@@ -229,8 +229,10 @@ export class RealCluster {
     }
     // A page may know only a Byzantine sender's other value, which is that sender's too.
     const others = this.listEvents('delivery').flatMap(
-      ({ origin: author, originIncarnation, sequence, preview: value }) =>
-        this.node(author).wasByzantine ? { author, request: `${originIncarnation}/${sequence}`, value } : [],
+      ({ origin: author, originIncarnation, sequence, preview: value, relayedBy }) =>
+        relayedBy === undefined && this.node(author).wasByzantine
+          ? { author, request: `${originIncarnation}/${sequence}`, value }
+          : [],
     );
     const latest = [...others, ...firsts.values()].findLast(({ value }) => matches(value));
     if (latest === undefined) return undefined;

@@ -76,8 +76,8 @@ export function computePbftPrepareProgress(narration: KnownNarration): readonly 
   const view = findLatestLedEpoch(nodeTable);
   const shown = listCurrentStates(narration).flatMap(([, { slots }]) => slots ?? []);
   // A page that has just woken up may still be receiving the trace of a vote that has long ended.
-  const reported = [...nodeTable.values()].flatMap(({ summary, lateSinceMs }) =>
-    Number.isFinite(lateSinceMs) ? [] : Number(summary?.observation.detail['executed']) || 0,
+  const reported = [...nodeTable.values()].flatMap(({ kind, summary, lateSinceMs }) =>
+    kind !== 'up' || Number.isFinite(lateSinceMs) ? [] : Number(summary?.observation.detail['executed']) || 0,
   );
   const executed = Math.max(0, ...reported, ...shown.map((slots) => slots.executed));
   const found = new Map<number, CommandInVoting>();

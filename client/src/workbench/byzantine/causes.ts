@@ -232,8 +232,9 @@ function describeConflictingMessages(run: NarratedRun, node: NodeId): string | n
     })
     .slice(0, maxCompared);
   const name = (id: NodeId): string | null => (id === run.self ? null : run.name(id));
-  const identifyStep = ({ info }: TrackedMessage): string =>
-    [info.kind, info.epoch, info.summary['sequence'], info.summary['prevLogIndex']].join();
+  // Raft's batches may start at the same index and differ in length.
+  const identifyStep = ({ info: { kind, epoch, summary, entries } }: TrackedMessage): string =>
+    [kind, epoch, summary['sequence'], summary['prevLogIndex'], 'prevLogIndex' in summary && entries].join();
   const first = sent.find((one) =>
     sent.some((other) => identifyStep(other) === identifyStep(one) && other.value !== one.value),
   );
