@@ -138,6 +138,8 @@ test('students choose their table, and the projector follows the teacher to the 
   await press(teacher, 'Show on projector');
   await expect(projector.getByText('The term of the last entry')).toBeVisible();
   await press(teacher, '← All groups');
+  // The group's screen has a menu too, which closes with it.
+  await expect(teacher.locator('.group-row')).toBeVisible();
   await pressInMenu(teacher, 'Move all groups…');
   await press(teacher, /^Round 3/);
   await expect(projector.locator('.group-row')).toContainText('Round 3');
