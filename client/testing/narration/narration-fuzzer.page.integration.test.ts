@@ -68,6 +68,8 @@ test.each(
       9_002_699,
       // A page that wakes up receives a leader's old batches of different lengths.
       9_002_778,
+      // A page that lacks the leader's trace has committed an altered copy.
+      9_010_242,
       463201060,
       57223514,
       17547321,

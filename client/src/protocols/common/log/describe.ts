@@ -106,23 +106,32 @@ export function describeLog<Step extends string>(given: LogContext<Step>): Progr
 /** Returns the newest command that a leader is trying to commit. */
 function findPending(
   rules: Pick<HeadlineRules, 'findCommandsInVoting'>,
-  { state: { narration, nodes }, isKnownByzantine }: NarratedRun,
+  run: NarratedRun,
 ): Pending | undefined {
+  const { narration } = run.state;
   const inLogs = [...narration.uncommitted.values()].flatMap((entry) => {
     const leader = listClaimants(narration.nodeTable).find((node) => {
       const observation = narration.nodeTable.get(node)?.observation;
       return observation && observation.commitIndex < entry.index && hasLogEntry(observation, entry);
     });
-    if (leader === undefined) return [];
-    // A follower's copy may be one that a Byzantine leader has altered.
-    const original = nodes.get(leader)?.entries?.get(`${entry.index}/${entry.epoch}`);
-    if (isKnownByzantine(leader) && original?.text !== entry.text) return [];
+    if (leader === undefined || mayBeAltered(run, entry, leader)) return [];
     return { command: entry, seenMs: entry.seenMs, votes: countHolders(narration, entry), leader };
   });
   // A request can have several entries or proposals, and is no longer pending once any of them has committed.
   return [...inLogs, ...(rules.findCommandsInVoting?.(narration) ?? [])].findLast(
     ({ command }) => !hasCommitted(narration, command),
   );
+}
+
+/** Returns whether an entry may be a follower's copy that a Byzantine leader has altered. */
+function mayBeAltered(
+  { state, isKnownByzantine }: NarratedRun,
+  entry: CommandLogEntry,
+  leader: NodeId,
+): boolean {
+  const original = state.nodes.get(leader)?.entries?.get(`${entry.index}/${entry.epoch}`);
+  const isLeadersEntry = entry.epoch === findEpoch(state.narration, leader);
+  return isKnownByzantine(leader) && isLeadersEntry && original?.text !== entry.text;
 }
 
 function hasCommitted({ committed }: KnownNarration, command: SubmittedCommand): boolean {
@@ -177,6 +186,9 @@ function describeCommand<Step extends string>(
       text: wording.overwritten(run.name(last.node), value),
       why: wording.overwrittenWhy,
     };
+  // PBFT's replicas vote on a command's content, so only the other protocols commit altered copies.
+  const leader = findLeader(narration.nodeTable) ?? '';
+  if (context.rules.findCommandsInVoting === undefined && mayBeAltered(run, entry, leader)) return null;
   const isRetry =
     isReportedAsRetry(narration, entry) &&
     [...narration.uncommitted.values()].some(
