@@ -70,6 +70,8 @@ test.each(
       9_002_778,
       // A page that lacks the leader's trace has committed an altered copy.
       9_010_242,
+      // A page wakes up to a node's trace from before its restart.
+      9_010_345,
       463201060,
       57223514,
       17547321,

@@ -205,8 +205,9 @@ function hasAllDeliveries(
 /** Returns the local time since which a node's trace is late, if it lacks a delivery that the node's summary counts. */
 function findUntracedDeliveryMs({ state: { narration } }: NarratedRun, node: NodeId): number | undefined {
   const { summary, lateSinceMs, traced = null } = narration.nodeTable.get(node) ?? {};
+  // The count may start again with each incarnation.
   const [reported, known] = [summary, traced].map((each) =>
-    Number(each?.observation.detail['delivered'] ?? 0),
+    each?.incarnation === summary?.incarnation ? Number(each?.observation.detail['delivered'] ?? 0) : 0,
   );
   return isLater(summary ?? null, traced) && reported !== known ? lateSinceMs : undefined;
 }
