@@ -61,7 +61,7 @@ export class Ledger {
   checkHandOver({ id, name, spares, room, quorate }: VirtualTab): void {
     const { protocol, voters, incoming, leader } = quorate.status();
     if (protocol !== 'raft' || room.document?.groupWork?.assignment?.activity.kind !== 'protocol') return;
-    // A page that has returned after its removal has only the old configuration until it hears from a leader.
+    // A page that has returned after its removal has only the old configuration until a leader reaches it.
     const isOutdated = (node: string): boolean =>
       leader === null && room.run?.retired.includes(node) === true;
     const own = [{ id }, ...spares.values()].flatMap((node) => (isOutdated(node.id) ? [] : node.id));

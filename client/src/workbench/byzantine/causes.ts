@@ -182,7 +182,7 @@ function explainAttack(
     return limit !== null && withholding.includes(node)
       ? { why: joinSentences(effect, limit, (strategy !== 'silent' && progress.countdown) || '') }
       : {};
-  // A command may then wait for ever, even without a timeout: the correct backups may never have heard of it.
+  // A command may then wait for ever, even without a timeout: the correct backups may never have received it.
   if (limit !== null && (conflict !== null || progress.stage === 'working' || progress.stage === 'electing'))
     return {
       text: text.tooMany,
