@@ -225,9 +225,13 @@ export class Room {
     return tab === undefined ? 'closed' : getAvailability(tab);
   }
 
-  /** Returns whether a tab has pressed Leave, and has not come back. */
+  /**
+   * Returns whether a tab has pressed Leave, and has not come back. Only another tab's link to it shows that its
+   * record is out of date, because the server may have missed the goodbye.
+   */
   hasLeft(node: NodeId): boolean {
-    return this.#components.roster.get(node)?.left === true && !this.reachability.isPresent(node);
+    const { peers, reachable } = this.reachability;
+    return this.#components.roster.get(node)?.left === true && (peers.has(node) || !reachable.has(node));
   }
 
   isUp(node: NodeId): boolean {

@@ -280,15 +280,22 @@ test('a successor’s spares have other names than the leaver’s, and keep them
   expect(listNames(incoming)).toEqual(['Bo', 'Iris (2)', 'Kofi (2)', 'Nele']);
 });
 
+/** Opens a table at which only Di remains, who joined after the host had left. */
+async function openInheritedTable() {
+  const table = await openUsedTable(3);
+  const { ada, bo, cy, di, handOver, expectVoters } = table;
+  await handOver(ada);
+  di.open();
+  expectVoters('Bo', 'Cy', 'Di');
+  await handOver(bo, cy);
+  expectVoters('Di', 'spare', 'spare', 'spare');
+  return table;
+}
+
 test.each(['the holder', 'a friend'])(
   'the log survives if a stale host’s version lacks its spares, and %s brings the run',
   async (messenger) => {
-    const { room, ada, bo, cy, di, ed, handOver, expectVoters, expectLog } = await openUsedTable(3);
-    await handOver(ada);
-    di.open();
-    expectVoters('Bo', 'Cy', 'Di');
-    await handOver(bo, cy);
-    expectVoters('Di', 'spare', 'spare', 'spare');
+    const { room, ada, cy, di, ed, expectVoters, expectLog } = await openInheritedTable();
     const { run } = di.quorate.status();
     // The host appoints a newcomer without having seen Di, and that version outranks Di's.
     room.lock(di, true);
@@ -306,12 +313,7 @@ test.each(['the holder', 'a friend'])(
 );
 
 test('a table continues without a voter whose seat a stale host’s version has dropped', async () => {
-  const { room, ada, bo, cy, di, ed, handOver, put, expectVoters } = await openUsedTable(3);
-  await handOver(ada);
-  di.open();
-  expectVoters('Bo', 'Cy', 'Di');
-  await handOver(bo, cy);
-  expectVoters('Di', 'spare', 'spare', 'spare');
+  const { room, ada, cy, di, ed, put, expectVoters } = await openInheritedTable();
   // The host appoints a newcomer without having seen Di, and that version outranks the one with Di's seat.
   di.close();
   room.advance(60_000);
@@ -343,4 +345,40 @@ test('spares stop again when the friend whom they have replaced returns', async 
     cy.open();
     expectVoters('Ada', 'Bo', 'Cy');
   }
+});
+
+test('a new run omits the people whose goodbyes the server has missed', async () => {
+  const { room, ada, cy, di, leave } = await openUsedTable(4);
+  for (const tab of [cy, di]) leave(tab);
+  expect(ada.room.reachability.isListed(cy.id)).toBe(true);
+  await room.waitFor(ada.quorate.groups.restart({ protocol: 'raft' }));
+  for (const { id } of [cy, di]) expect(ada.quorate.status().voters).not.toContain(id);
+});
+
+describe.each([0, 25_000])('a host who goes away %i ms after a goodbye, and misses the return', (delayMs) => {
+  test.each([
+    ['offline', 'open'],
+    ['offline', 'closed'],
+    ['locked', 'open'],
+    ['locked', 'closed'],
+  ])('while %s, leaves the seat and the vote with a friend whose tab is %s', async (absence, state) => {
+    const { room, ada, bo, di, leave, expectVoters } = await openUsedTable(4);
+    leave(di);
+    room.advance(delayMs);
+    if (absence === 'offline') room.disconnect(ada, 120_000);
+    else room.lock(ada, true);
+    room.advance(50_000);
+    di.open();
+    room.advance(20_000);
+    expect(bo.quorate.status().voters).toContain(di.id);
+    if (state === 'closed') di.close();
+    room.advance(40_000);
+    if (absence === 'locked') room.unlock(ada);
+    for (let ms = 0; ms < 60_000; ms += 100) {
+      room.advance(100);
+      expect(bo.quorate.room().group?.members).toContain(di.id);
+      expect(bo.room.run?.excluded).toEqual([]);
+    }
+    expectVoters('Ada', 'Bo', 'Cy', 'Di');
+  });
 });

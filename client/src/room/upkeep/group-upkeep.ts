@@ -13,6 +13,7 @@ import {
   maxCoHosts,
 } from '../state/index.js';
 import { checkOnChange } from './check-on-change.js';
+import { recordDeparture } from './record-departure.js';
 import { listPossibleSeats, listStudents } from './seat-claims.js';
 
 /**
@@ -38,7 +39,8 @@ export function maintainGroups(room: Room): void {
       if (error === null) requestCheck();
       else console.warn(`The change ${change.kind} failed, and will be repeated: ${error.message}`);
     };
-    room.change(change, done, { isAutomatic: true });
+    if (change.kind === 'vacateSeat') recordDeparture(room, change, done);
+    else room.change(change, done, { isAutomatic: true });
   };
   const requestCheck = checkOnChange(
     room,
@@ -77,7 +79,7 @@ function seatArrivals(room: Room): DocumentChange | null {
   // A lab still names a player who has left, so it gives up their seat only for someone who is waiting.
   const leaver = tabs.find(({ id, presence }) => presence === 'left' && findGroupOf(work.groups, id));
   const isSeatFree = arrivals.length > 0 || work.assignment?.activity.kind === 'protocol';
-  return isSeatFree && leaver ? { kind: 'seat', seats: [{ node: leaver.id, group: null }] } : null;
+  return isSeatFree && leaver ? { kind: 'vacateSeat', node: leaver.id } : null;
 }
 
 /** Dismisses a co-host's key that has lost its seat, which also removes it. It would otherwise outlast its student's removal. */

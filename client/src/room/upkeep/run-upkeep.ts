@@ -25,6 +25,7 @@ import {
   type RunEntry,
 } from '../state/index.js';
 import { checkOnChange } from './check-on-change.js';
+import { recordDeparture } from './record-departure.js';
 import { startGroupRun } from './runs/new-run.js';
 import { chooseHolder, isAtTable, listExcluded, listPeople } from './runs/table-voters.js';
 import { listLinkedSpares, requestSpares } from './spares/request-spares.js';
@@ -97,8 +98,7 @@ export class RunUpkeep {
     if (run === null) return;
     const excluded = listExcluded(room);
     const node = document.group?.members.find((id) => excluded.includes(id) !== run.excluded.includes(id));
-    if (node !== undefined)
-      return this.#change({ kind: 'exclude', run: run.id, node, isExcluded: excluded.includes(node) });
+    if (node !== undefined) return this.#exclude(run, node, excluded.includes(node));
     const plan = this.#plan(run);
     if (!this.#isDue(plan)) return;
     if (!this.#needsNewRun(plan)) this.#reconfigure(plan);
@@ -121,7 +121,13 @@ export class RunUpkeep {
     if (key !== this.#difference.key)
       this.#difference = { key, sinceMs: this.#nowMs, pendingAtMs: -Infinity };
     if (this.#nowMs - this.#difference.sinceMs < waitMs.limit) return this.#requestCheck();
-    this.#change({ kind: 'exclude', run: run.id, node, isExcluded: true });
+    this.#exclude(run, node, true);
+  }
+
+  #exclude({ id: run }: RunEntry, node: NodeId, isExcluded: boolean): void {
+    const change = { kind: 'exclude', run, node, isExcluded } as const;
+    if (this.#room.hasLeft(node)) this.#perform((done) => recordDeparture(this.#room, change, done));
+    else this.#change(change);
   }
 
   #plan(run: RunEntry): Plan {

@@ -120,6 +120,7 @@ const changeRules: { readonly [Kind in DocumentChangeKind]: ChangeRule<Kind> } =
     witness: 'unless-automatic',
     madeAgainst: (document, { seats }) => seats.map((seat) => seatOf(document, seat)),
   },
+  vacateSeat: { ...roomControl, who: may.signers, madeAgainst: seatOf, isAutomatic: true },
   join: { ...durableFact, who: may.signersOrSubject, madeAgainst: seatOf },
   claimSeat: { ...durableFact, who: may.signersOrSubject, madeAgainst: seatOf },
   // Its reducer requires the claim to be open still.

@@ -133,6 +133,8 @@ export const DocumentChangeSchema = v.variant('kind', [
       maxGroups * maxGroupMembers,
     ),
   }),
+  /** Frees the seat of a student who has left. */
+  change('vacateSeat', { node: NodeIdSchema }),
   /** Records a student's own choice of a group, which is only a claim once the seating is fixed. */
   change('join', { node: NodeIdSchema, group: GroupNumberSchema }),
   change('claimSeat', SeatClaimSchema.entries),

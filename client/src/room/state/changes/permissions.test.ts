@@ -27,6 +27,7 @@ const notStudents: readonly DocumentChangeKind[] = [
   'setGroupLesson',
   'setSeating',
   'seat',
+  'vacateSeat',
   'join',
   'claimSeat',
   'answerClaim',

@@ -16,6 +16,9 @@ import type { ChangeContext, ChangeOf, Reducers } from './changes.js';
 export const seatReducers = {
   setSeating: (_, { seating }) => ({ groupWork: seating && { ...seating, assignment: null } }),
   seat: (document, { seats }) => ({ groupWork: seats.reduce(seat, requireGroupWork(document)) }),
+  vacateSeat: (document, { node }) => ({
+    groupWork: seat(requireGroupWork(document), { node, group: null }),
+  }),
   join,
   claimSeat: (document, { node, seat }) => addClaim(document, { node, seat }),
   answerClaim,

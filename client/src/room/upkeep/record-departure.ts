@@ -1,0 +1,18 @@
+import type { NodeId } from '@quorate/protocols/core';
+import type { Room } from '../room.js';
+import type { DocumentChange, DoneCallback } from '../state/index.js';
+
+/**
+ * Makes a change that follows from a member's goodbye, unless they have come back. A phone that was locked or offline
+ * may have missed their return, so it first hears from another person's tab, whose greeting has the newer record.
+ */
+export function recordDeparture(
+  room: Room,
+  change: DocumentChange & { readonly node: NodeId },
+  done: DoneCallback,
+): void {
+  room.catchUp((error) => {
+    if (error !== null || !room.hasLeft(change.node)) done(error);
+    else room.change(change, done, { isAutomatic: true });
+  });
+}
