@@ -226,12 +226,11 @@ export class Room {
   }
 
   /**
-   * Returns whether a tab has pressed Leave, and has not come back. Only another tab's link to it shows that its
-   * record is out of date, because the server may have missed the goodbye.
+   * Returns whether a tab has pressed Leave, and has not come back. The server may have missed the goodbye, so only a
+   * neighbour's link shows that this tab has missed the return.
    */
   hasLeft(node: NodeId): boolean {
-    const { peers, reachable } = this.reachability;
-    return this.#components.roster.get(node)?.left === true && (peers.has(node) || !reachable.has(node));
+    return this.#components.roster.get(node)?.left === true && !this.reachability.isBehindNeighbour(node);
   }
 
   isUp(node: NodeId): boolean {
@@ -282,12 +281,12 @@ export class Room {
   }
 
   /**
-   * Calls `done` once this tab has another person's version of its activity, or is known to be alone. Call it before
-   * a control that needs a long preparation, which must not outlast a network outage.
+   * Calls `done` once this tab has another person's version of the room's or the group's document, or is known to be
+   * alone. Call it before a control whose preparation must not span a network outage.
    */
-  catchUp(done: DoneCallback): void {
-    const { group, room } = this.#components.document;
-    (group ?? room).confirm(done);
+  catchUp(scope: 'room' | 'group', done: DoneCallback): void {
+    const { document } = this.#components;
+    (document[scope] ?? document.room).confirm(done);
   }
 
   /** Signs the room's or the group's document again, unchanged. See `reaffirmAfterBreaks`. */

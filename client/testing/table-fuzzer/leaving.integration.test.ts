@@ -347,12 +347,28 @@ test('spares stop again when the friend whom they have replaced returns', async 
   }
 });
 
-test('a new run omits the people whose goodbyes the server has missed', async () => {
-  const { room, ada, cy, di, leave } = await openUsedTable(4);
-  for (const tab of [cy, di]) leave(tab);
-  expect(ada.room.reachability.isListed(cy.id)).toBe(true);
-  await room.waitFor(ada.quorate.groups.restart({ protocol: 'raft' }));
-  for (const { id } of [cy, di]) expect(ada.quorate.status().voters).not.toContain(id);
+test.each(['awake', 'locked'])(
+  'a new run omits the people whose goodbyes the server has missed, while a friend’s phone is %s',
+  async (state) => {
+    const { room, ada, bo, cy, di, leave } = await openUsedTable(5);
+    if (state === 'locked') room.lock(bo);
+    for (const tab of [cy, di]) leave(tab);
+    room.advance(8_000);
+    expect(ada.room.reachability.isListed(cy.id)).toBe(true);
+    await room.waitFor(ada.quorate.groups.restart({ protocol: 'raft' }));
+    for (const { id } of [cy, di]) expect(ada.quorate.status().voters).not.toContain(id);
+  },
+);
+
+test('a newcomer gets a seat promptly although no member can witness that another is free', async () => {
+  const { room, ada, bo, cy, di, leave } = await openUsedTable(3);
+  leave(cy);
+  room.advance(12_000);
+  room.partition([bo]);
+  room.advance(10_000);
+  di.open();
+  room.advance(2_000);
+  expect(ada.quorate.room().group?.members).toContain(di.id);
 });
 
 describe.each([0, 25_000])('a host who goes away %i ms after a goodbye, and misses the return', (delayMs) => {

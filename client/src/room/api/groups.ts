@@ -135,7 +135,7 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
 
   async restart(choice?: Parameters<GroupsApi['restart']>[0]): Promise<void> {
     const { room, document } = this.#preconditions.requireControl();
-    await promisify((done) => room.catchUp(done));
+    await promisify((done) => room.catchUp('group', done));
     const isSameActivity = (): boolean =>
       room.document?.groupWork?.assignment?.serial === document.groupWork?.assignment?.serial;
     const wasCurrent = room.document?.runs.at(-1)?.id === document.runs.at(-1)?.id;

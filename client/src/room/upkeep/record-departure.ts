@@ -1,4 +1,3 @@
-import type { NodeId } from '@quorate/protocols/core';
 import type { Room } from '../room.js';
 import type { DocumentChange, DoneCallback } from '../state/index.js';
 
@@ -8,10 +7,10 @@ import type { DocumentChange, DoneCallback } from '../state/index.js';
  */
 export function recordDeparture(
   room: Room,
-  change: DocumentChange & { readonly node: NodeId },
+  change: Extract<DocumentChange, { kind: 'exclude' | 'vacateSeat' }>,
   done: DoneCallback,
 ): void {
-  room.catchUp((error) => {
+  room.catchUp(change.kind === 'exclude' ? 'group' : 'room', (error) => {
     if (error !== null || !room.hasLeft(change.node)) done(error);
     else room.change(change, done, { isAutomatic: true });
   });

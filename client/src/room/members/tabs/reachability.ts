@@ -136,6 +136,14 @@ export class Reachability {
     return this.peers.has(node) && isWorkingLinkState(this.#context.mesh.links().get(node)?.state);
   }
 
+  /** Returns whether this tab has no link to another, but a neighbour that responds has one. */
+  isBehindNeighbour(node: NodeId): boolean {
+    if (this.peers.has(node) || !this.reachable.has(node)) return false;
+    return [...this.peers].some(
+      (peer) => this.responds(peer) && this.#context.roster.linksOf(peer).includes(node),
+    );
+  }
+
   /** Returns the first of these tabs that is present. One that has fallen silent, such as a locked phone, comes last. */
   findActingTab(candidates: readonly NodeId[]): NodeId | undefined {
     const links = this.#context.mesh.links();
