@@ -65,6 +65,8 @@ class Evening {
   readonly #backAtMs = new Map<VirtualTab, number>();
   /** The people who are handing over. They count as away, so that they have no accident. */
   readonly #leavers = new Set<VirtualTab>();
+  /** The presses that have had no reply yet. */
+  readonly #presses = new Set<{ readonly tab: VirtualTab; readonly activity: GroupActivity }>();
   #accidentEndsAtMs = 0;
   #writes = 0;
   #isQuiet = false;
@@ -248,6 +250,9 @@ class Evening {
     const table = this.#table;
     const how = table.pick(['close', 'kill'] as const);
     tab[how]();
+    for (const press of this.#presses)
+      if (press.tab === tab && this.#presses.delete(press))
+        this.#ledger.recordUnconfirmedChoice(press.activity);
     this.#keepAway(tab, `${how}s the tab`, table.pick([1_000, 8_000, 40_000]), () => tab.open());
   }
 
@@ -405,12 +410,17 @@ class Evening {
     const seated = tab.room.document?.groupWork?.groups.flatMap(({ members }) => members) ?? [];
     const isLongOutage = (this.#offline.get(tab) ?? 0) - table.nowMs > pressMs;
     const mustFail = isLongOutage && seated.some((node) => node !== tab.id);
+    const press = { tab, activity };
+    this.#presses.add(press);
     table.act(async () => {
-      await (assigns ? groups.start(activity) : groups.restart(free)).catch((error: unknown) => {
-        const isUnconfirmed = error instanceof QuorateError && error.code === 'unreachable';
-        if (isUnconfirmed && !this.#offline.has(tab)) this.#ledger.recordUnconfirmedChoice(activity);
-        throw error;
-      });
+      const reply = assigns ? groups.start(activity) : groups.restart(free);
+      await reply
+        .finally(() => this.#presses.delete(press))
+        .catch((error: unknown) => {
+          const isUnconfirmed = error instanceof QuorateError && error.code === 'unreachable';
+          if (isUnconfirmed && !this.#offline.has(tab)) this.#ledger.recordUnconfirmedChoice(activity);
+          throw error;
+        });
       table.note(`${tab.name}’s press is acknowledged`);
       if (mustFail) table.fail(`${tab.name}’s press without Wi-Fi has taken effect`);
       if (tab.isOpen) this.#ledger.recordChoice(tab);

@@ -89,7 +89,7 @@ export class Ledger {
     this.#choice = { author, description: protocol ?? 'the lab', atMs: this.#table.nowMs, isKept };
   }
 
-  /** Records a choice whose confirmation has timed out. A witness may have adopted it just in time. */
+  /** Records a choice whose confirmation has timed out, or whose page has closed first. A witness may have adopted it just in time. */
   recordUnconfirmedChoice(activity: GroupActivity): void {
     const earlier = this.#choice;
     const protocol = activity.kind === 'protocol' ? activity.protocol : undefined;
