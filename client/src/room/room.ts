@@ -225,14 +225,6 @@ export class Room {
     return tab === undefined ? 'closed' : getAvailability(tab);
   }
 
-  /**
-   * Returns whether a tab has pressed Leave, and has not come back. The server may have missed the goodbye, so only a
-   * neighbour's link shows that this tab has missed the return.
-   */
-  hasLeft(node: NodeId): boolean {
-    return this.#components.roster.get(node)?.left === true && !this.reachability.isBehindNeighbour(node);
-  }
-
   isUp(node: NodeId): boolean {
     return this.getAvailability(node) === 'up';
   }

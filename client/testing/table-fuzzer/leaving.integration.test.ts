@@ -360,12 +360,22 @@ test.each(['awake', 'locked'])(
   },
 );
 
+test('a leaver whom the server still lists loses the seat once, and is not seated again', async () => {
+  const { room, ada, bo, cy, di, leave } = await openUsedTable(4);
+  leave(di);
+  room.advance(2_000);
+  const version = ada.room.roomVersion;
+  expect(ada.quorate.room().group?.members).toEqual([ada.id, bo.id, cy.id]);
+  room.advance(10_000);
+  expect(ada.room.reachability.isListed(di.id)).toBe(true);
+  expect(ada.room.roomVersion?.digest).toBe(version?.digest);
+});
+
 test('a newcomer gets a seat promptly although no member can witness that another is free', async () => {
   const { room, ada, bo, cy, di, leave } = await openUsedTable(3);
-  leave(cy);
-  room.advance(12_000);
   room.partition([bo]);
   room.advance(10_000);
+  leave(cy);
   di.open();
   room.advance(2_000);
   expect(ada.quorate.room().group?.members).toContain(di.id);

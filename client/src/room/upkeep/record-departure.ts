@@ -11,7 +11,7 @@ export function recordDeparture(
   done: DoneCallback,
 ): void {
   room.catchUp(change.kind === 'exclude' ? 'group' : 'room', (error) => {
-    if (error !== null || !room.hasLeft(change.node)) done(error);
+    if (error !== null || !room.reachability.hasLeft(change.node)) done(error);
     else room.change(change, done, { isAutomatic: true });
   });
 }

@@ -115,7 +115,7 @@ export class RunUpkeep {
     const room = this.#room;
     const { run, document } = room;
     const members = document?.group?.members ?? [];
-    const node = members.find((id) => room.hasLeft(id) && !run?.excluded.includes(id));
+    const node = members.find((id) => room.reachability.hasLeft(id) && !run?.excluded.includes(id));
     if (run === null || node === undefined || !members.includes(room.self)) return;
     const key = `${run.id} ${node}`;
     if (key !== this.#difference.key)
@@ -126,7 +126,8 @@ export class RunUpkeep {
 
   #exclude({ id: run }: RunEntry, node: NodeId, isExcluded: boolean): void {
     const change = { kind: 'exclude', run, node, isExcluded } as const;
-    if (this.#room.hasLeft(node)) this.#perform((done) => recordDeparture(this.#room, change, done));
+    if (this.#room.reachability.hasLeft(node))
+      this.#perform((done) => recordDeparture(this.#room, change, done));
     else this.#change(change);
   }
 
@@ -181,7 +182,10 @@ export class RunUpkeep {
     const { groupWork, removed = [], replaced = [] } = room.document ?? {};
     const isSeated = findGroupOf(groupWork?.groups ?? [], node) !== undefined;
     return (
-      isSeated || room.hasLeft(node) || removed.includes(node) || replaced.some((key) => key.node === node)
+      isSeated ||
+      room.reachability.hasLeft(node) ||
+      removed.includes(node) ||
+      replaced.some((key) => key.node === node)
     );
   }
 

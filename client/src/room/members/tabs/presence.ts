@@ -355,7 +355,7 @@ export class TabPresenceTracker {
     const chosenName = this.#nameOf(record);
     const name = displayName ?? chosenName;
     const hasClosed = reachability.hasClosed(id);
-    const isPresent = reachability.isPresent(id) && !hasClosed;
+    const isPresent = reachability.isPresent(id) && !hasClosed && !reachability.hasLeft(id);
     const state = reachability.isSilent(id) ? 'silent' : link?.state;
     return {
       id,

@@ -136,12 +136,17 @@ export class Reachability {
     return this.peers.has(node) && isWorkingLinkState(this.#context.mesh.links().get(node)?.state);
   }
 
-  /** Returns whether this tab has no link to another, but a neighbour that responds has one. */
-  isBehindNeighbour(node: NodeId): boolean {
-    if (this.peers.has(node) || !this.reachable.has(node)) return false;
-    return [...this.peers].some(
-      (peer) => this.responds(peer) && this.#context.roster.linksOf(peer).includes(node),
-    );
+  /**
+   * Returns whether a tab has pressed Leave, and has not come back. The server may have missed the goodbye, so only a
+   * responding neighbour's link shows that this tab has missed the return. Of other groups, it has only the server's list.
+   */
+  hasLeft(node: NodeId): boolean {
+    const { roster, document } = this.#context;
+    if (roster.get(node)?.left !== true) return false;
+    if (!this.isPresent(node)) return true;
+    if (document.groupOf(node) !== null && !this.isInScope(node)) return false;
+    const isLinkedTo = (peer: NodeId): boolean => this.responds(peer) && roster.linksOf(peer).includes(node);
+    return this.peers.has(node) || ![...this.peers].some(isLinkedTo);
   }
 
   /** Returns the first of these tabs that is present. One that has fallen silent, such as a locked phone, comes last. */

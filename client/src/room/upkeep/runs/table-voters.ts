@@ -13,7 +13,7 @@ export function isAtTable(room: Room, node: NodeId): boolean {
 export function listExcluded(room: Room): NodeId[] {
   const recorded = room.groupSync.excluded;
   return (room.document?.group?.members ?? []).filter(
-    (node) => room.hasLeft(node) || (recorded.includes(node) && !isAtTable(room, node)),
+    (node) => room.reachability.hasLeft(node) || (recorded.includes(node) && !isAtTable(room, node)),
   );
 }
 
