@@ -30,7 +30,7 @@ export type ReachabilityDependencies = {
   readonly self: NodeId;
   readonly maxFullMeshSize?: number | undefined;
   readonly mesh: Pick<Mesh, 'links'>;
-  readonly document: Pick<RoomDocuments, 'isRemoved' | 'groupOf' | 'group'>;
+  readonly document: Pick<RoomDocuments, 'isRemoved' | 'groupOf' | 'group' | 'version'>;
   readonly roster: Pick<Roster, 'get' | 'list' | 'linksOf'>;
 };
 
@@ -137,14 +137,16 @@ export class Reachability {
   }
 
   /**
-   * Returns whether a tab has pressed Leave, and has not come back. The server may have missed the goodbye, so only a
-   * responding neighbour's link shows that this tab has missed the return. Of other groups, it has only the server's list.
+   * Returns whether a tab has pressed Leave, and has not come back. The server's list can outlast a goodbye. A
+   * tablemate, whose vote is at stake, is therefore back only once this tab or a responding neighbour links to it.
    */
   hasLeft(node: NodeId): boolean {
-    const { roster, document } = this.#context;
+    const { self, roster, document } = this.#context;
     if (roster.get(node)?.left !== true) return false;
-    if (!this.isPresent(node)) return true;
-    if (document.groupOf(node) !== null && !this.isInScope(node)) return false;
+    const own = document.groupOf(self);
+    // Without a teacher, a leaver loses the seat, and would be seated again if they seemed to be present.
+    const table = document.groupOf(node) ?? (document.version?.document.groupWork?.includesHost ? own : null);
+    if (own === null || table !== own || !this.isPresent(node)) return !this.isPresent(node);
     const isLinkedTo = (peer: NodeId): boolean => this.responds(peer) && roster.linksOf(peer).includes(node);
     return this.peers.has(node) || ![...this.peers].some(isLinkedTo);
   }
