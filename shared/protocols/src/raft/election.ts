@@ -277,5 +277,6 @@ export function forgetLeader(step: RaftStepContext): void {
   const { state } = step;
   state.leaderActiveUntil = 0;
   if (state.role.name !== 'follower') becomeFollower(step, null);
-  else resetElectionTimer(step);
+  // The overdue timer would otherwise fire before a leader's heartbeat can arrive.
+  resetElectionTimer(step);
 }

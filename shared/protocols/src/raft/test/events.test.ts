@@ -163,6 +163,16 @@ it('a follower reacts to a clock jump only by resetting its election timer', () 
   ]);
 });
 
+it('a candidate that has slept waits a whole election timeout before it campaigns again', () => {
+  const server = follower();
+  server.fire('election');
+  expect(server.state.role.name).toBe('candidate');
+  expect(server.step({ type: 'clockJumped', byMs: 60_000 })).toEqual([
+    { type: 'setTimer', timer: 'election', afterMs: 150 },
+  ]);
+  expect(server.state.role.name).toBe('follower');
+});
+
 describe('a change of a node’s clock speed', () => {
   it('affects neither the leader’s role nor a follower’s timer', () => {
     const speedChange = { type: 'clockJumped', now: testNowMs, byMs: 0 } as const;
