@@ -410,7 +410,7 @@ class Evening {
     const seated = tab.room.document?.groupWork?.groups.flatMap(({ members }) => members) ?? [];
     const isLongOutage = (this.#offline.get(tab) ?? 0) - table.nowMs > pressMs;
     const mustFail = isLongOutage && seated.some((node) => node !== tab.id);
-    const press = { tab, activity };
+    const [press, pressedAtMs] = [{ tab, activity }, table.nowMs];
     this.#presses.add(press);
     table.act(async () => {
       const reply = assigns ? groups.start(activity) : groups.restart(free);
@@ -423,7 +423,7 @@ class Evening {
         });
       table.note(`${tab.name}’s press is acknowledged`);
       if (mustFail) table.fail(`${tab.name}’s press without Wi-Fi has taken effect`);
-      if (tab.isOpen) this.#ledger.recordChoice(tab);
+      if (tab.isOpen) this.#ledger.recordChoice(tab, pressedAtMs);
       if (assigns) this.#players = new Students(table);
     });
   }

@@ -80,12 +80,14 @@ export class Ledger {
     this.#answers.push({ author, description: question, atMs: this.#table.nowMs, isKept });
   }
 
-  /** Records a new run or activity. */
-  recordChoice(author: VirtualTab): void {
+  /** Records a new run or activity that was requested at `pressedAtMs`. Overlapping presses take effect in either order. */
+  recordChoice(author: VirtualTab, pressedAtMs: number): void {
     const { run, document } = author.room;
     const { activity } = document?.groupWork?.assignment ?? {};
     const protocol = activity?.kind === 'protocol' ? (run?.protocol ?? activity.protocol) : undefined;
-    const isKept = (tab: VirtualTab): boolean => showsChoice(tab, activity?.kind, protocol);
+    const overlapping = this.#choice !== null && this.#choice.atMs >= pressedAtMs ? this.#choice : null;
+    const isKept = (tab: VirtualTab): boolean =>
+      showsChoice(tab, activity?.kind, protocol) || overlapping?.isKept(tab) === true;
     this.#choice = { author, description: protocol ?? 'the lab', atMs: this.#table.nowMs, isKept };
   }
 
