@@ -62,16 +62,28 @@ export const admissionReducers = {
 
 /**
  * Returns a version with the rules of a policy that outranks it. The server reports a policy without its document, and
- * a change to the older document must not undo that policy's lock or removals.
+ * a change to the older document must not undo that policy's lock, removals or dismissals.
  */
-export function applyNewerRules(version: RoomDocumentVersion, newest = version.policy): RoomDocumentVersion {
+export function applyNewerRules(
+  version: RoomDocumentVersion,
+  signer: NodeId,
+  newest = version.policy,
+): RoomDocumentVersion {
   const { document, policy } = version;
   if (comparePolicies(newest, policy) <= 0 || haveSameRules(newest, policy)) return version;
   // Only a hostile co-host signs such a number.
   if (isInflated(newest.version)) return version;
-  const removed = without(newest.removed, policy.coHostList.coHosts);
+  // Only the host can sign any list. If a co-host's version restores a dismissed key, its dismissal is repeated.
+  const dismissed =
+    signer === document.host ? without(newest.admission.formerCoHosts, newest.coHostList.coHosts) : [];
+  const coHostList = { ...version.coHostList, coHosts: without(version.coHostList.coHosts, dismissed) };
+  const removed = without(newest.removed, coHostList.coHosts);
   const groupWork = document.groupWork && revokeSeats(document.groupWork, without(removed, document.removed));
-  return { ...version, document: { ...document, admission: newest.admission, removed, groupWork } };
+  return {
+    ...version,
+    coHostList,
+    document: { ...document, admission: newest.admission, removed, groupWork },
+  };
 }
 
 /**

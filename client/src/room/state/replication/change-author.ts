@@ -170,7 +170,7 @@ export class ChangeAuthor<Version extends AnyVersion> {
       return new QuorateError('busy', 'The change kept conflicting with other changes. Try again.');
     request.attemptsLeft -= 1;
     const mayOutrank = isWitnessed || changesAdmission(change) || change.kind === 'appoint';
-    const base = key === null && mayOutrank ? applyNewerRules(whole, admission?.policy) : whole;
+    const base = key === null && mayOutrank ? applyNewerRules(whole, self, admission?.policy) : whole;
     const applied = catchQuorateError(() => applyDocumentChange(base, change, self, dateMs(), by));
     // A durable change applies to any version the first time. The reducer's error, if any, is the more precise one.
     if (applied instanceof QuorateError || !(isControl(change) || request.isRepeat)) return applied;
