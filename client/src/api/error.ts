@@ -104,6 +104,7 @@ export const requestErrorMessages = {
   'bad-command': 'The store rejected the command.',
   unsupported: 'This protocol does not support that operation.',
   'change-in-progress': 'Another change is in progress. Wait until it completes.',
+  conflict: 'Another election has taken place since this change was requested.',
   'bad-voters': 'These nodes cannot be voters, or the intended leader is not a voter.',
   'not-caught-up':
     'A new voter did not catch up in time. Check that it is present. The voters are unchanged.',

@@ -52,6 +52,15 @@ type Plan = {
   /** The spares among the voters that are still needed. */
   readonly spares: readonly NodeId[];
   readonly missingSpares: number;
+  /** The person who should run the missing spares. */
+  readonly holder: NodeId;
+};
+
+/** A request for a membership change, addressed to the leader of one term. */
+type VoterRequest = {
+  readonly run: string;
+  readonly epoch: number;
+  readonly voters: readonly NodeId[];
 };
 
 /**
@@ -67,11 +76,10 @@ export class RunUpkeep {
   /** True while a change to the document or a request for spares is in progress. */
   #isBusy = false;
   #retryAtMs = 0;
-  /** The difference that this tab last saw, since when, and when it last saw a command in flight. */
-  #difference = { key: '', sinceMs: 0, pendingAtMs: 0 };
+  /** The difference that this tab last saw, since when, when it last saw a command in flight, and whether spares failed to start. */
+  #difference = { key: '', sinceMs: 0, pendingAtMs: 0, lacksSpares: false };
   /** The request whose former voters are not retired yet. `isDone` means that its `voters` are committed. */
-  #request: { readonly leadership: string; readonly voters: readonly NodeId[]; isDone: boolean } | null =
-    null;
+  #request: (VoterRequest & { readonly isDone: boolean }) | null = null;
 
   constructor(room: Room) {
     this.#room = room;
@@ -105,8 +113,9 @@ export class RunUpkeep {
     else if (plan.joined.length + plan.left.length > 0) this.#restart(document, plan, plan.joined);
     else {
       // A run that is only short of spares is not worth replacing before they have started.
-      const added = this.#findSpares(plan)?.filter((spare) => !plan.spares.includes(spare));
-      if (added !== undefined) this.#restart(document, plan, added);
+      const added = this.#listNewSpares(plan);
+      if (added.length < plan.missingSpares) this.#requestSpares(plan);
+      else this.#restart(document, plan, added);
     }
   }
 
@@ -117,10 +126,7 @@ export class RunUpkeep {
     const members = document?.group?.members ?? [];
     const node = members.find((id) => room.reachability.hasLeft(id) && !run?.excluded.includes(id));
     if (run === null || node === undefined || !members.includes(room.self)) return;
-    const key = `${run.id} ${node}`;
-    if (key !== this.#difference.key)
-      this.#difference = { key, sinceMs: this.#nowMs, pendingAtMs: -Infinity };
-    if (this.#nowMs - this.#difference.sinceMs < waitMs.limit) return this.#requestCheck();
+    if (this.#followDifference(`${run.id} ${node}`) < waitMs.limit) return this.#requestCheck();
     this.#exclude(run, node, true);
   }
 
@@ -158,22 +164,26 @@ export class RunUpkeep {
       left: voters.filter((node) => !people.includes(node) && !findSpare(room.document, node)),
       spares,
       missingSpares: count - spares.length,
+      holder: findSpare(room.document, spares[0] ?? '')?.holder ?? chooseHolder(room, people),
     };
   }
 
   /** Returns whether the run differs from the table, and has done so for long enough. */
-  #isDue({ run, membership, people, joined, left, spares, missingSpares }: Plan): boolean {
-    const wanted = [...people, ...spares];
-    const isEqual =
-      missingSpares + membership.learners.length + membership.incoming.length === 0 &&
-      [membership.voters, listActiveServers(run)].every((nodes) => areSameNodes(nodes, wanted));
+  #isDue(plan: Plan): boolean {
+    const { run, people, joined, left, spares, missingSpares } = plan;
+    const isEqual = missingSpares === 0 && hasVoters(plan, [...people, ...spares]);
     const key = isEqual || run.paused || people.length === 0 ? '' : [run.id, joined, left].join(' ');
-    if (key !== this.#difference.key)
-      this.#difference = { key, sinceMs: this.#nowMs, pendingAtMs: -Infinity };
+    const ageMs = this.#followDifference(key);
     if (key === '') return false;
     this.#requestCheck();
-    const isUnexplained = left.some((node) => !this.#hasDeparted(node));
-    return this.#nowMs - this.#difference.sinceMs >= waitMs[isUnexplained ? 'limit' : 'settle'];
+    return ageMs >= waitMs[left.every((node) => this.#hasDeparted(node)) ? 'settle' : 'limit'];
+  }
+
+  /** Records the difference that this tab sees now, and returns for how long it has seen it, in ms. */
+  #followDifference(key: string): number {
+    if (key !== this.#difference.key)
+      this.#difference = { key, sinceMs: this.#nowMs, pendingAtMs: -Infinity, lacksSpares: false };
+    return this.#nowMs - this.#difference.sinceMs;
   }
 
   /** A voter without a seat may only be unknown to this tab, whose room document can lag behind the group's. */
@@ -228,16 +238,20 @@ export class RunUpkeep {
     return nowMs - difference.pendingAtMs < waitMs.outcome && nowMs - difference.sinceMs < waitMs.limit;
   }
 
-  /** Returns the spares that the run should have. If some are not running, it requests them and returns null. */
-  #findSpares({ people, spares, missingSpares }: Plan): readonly NodeId[] | null {
-    if (missingSpares === 0) return spares;
-    const room = this.#room;
-    const holder = findSpare(room.document, spares[0] ?? '')?.holder ?? chooseHolder(room, people);
-    const count = spares.length + missingSpares;
-    const all = [...new Set([...spares, ...listLinkedSpares(room, holder, count)])].slice(0, count);
-    if (all.length === count) return all;
-    this.#perform((done) => requestSpares(room, holder, count, done));
-    return null;
+  /** Returns those of the missing spares that are running. */
+  #listNewSpares({ holder, spares, missingSpares }: Plan): readonly NodeId[] {
+    const linked = listLinkedSpares(this.#room, holder, spares.length + missingSpares);
+    return linked.filter((node) => !spares.includes(node)).slice(0, missingSpares);
+  }
+
+  #requestSpares({ holder, spares, missingSpares }: Plan): void {
+    const difference = this.#difference;
+    this.#perform((done) =>
+      requestSpares(this.#room, holder, spares.length + missingSpares, (error) => {
+        difference.lacksSpares = error !== null && error.code !== 'unreachable';
+        done(error);
+      }),
+    );
   }
 
   /** Takes the next step of a membership change: permit the new servers, ask the leader, or retire the old servers. */
@@ -250,26 +264,38 @@ export class RunUpkeep {
     if (leader === null || incoming.length > 0 || !voters.includes(leader)) return;
     if (findVoterSetWithoutMajority(membership, (node) => room.isUp(node)) !== null) return;
     if (this.#request?.isDone) return this.#retire(plan, this.#request.voters);
-    const leadership = `${run.id} ${leader} ${epoch}`;
-    const pending = this.#request?.leadership === leadership ? this.#request.voters : null;
+    const pending =
+      this.#request?.run === run.id && this.#request.epoch === epoch ? this.#request.voters : null;
     const isWanted = (node: NodeId): boolean =>
       room.isUp(node) && people.includes(findSpare(room.document, node)?.holder ?? node);
     // A request for the current voters cancels a change whose learner has gone.
     if (!learners.every(isWanted) && !areSameNodes(pending ?? [], voters))
-      return this.#askLeader(run, leader, leadership, voters);
-    const spares = pending === null ? this.#findSpares(plan) : null;
-    if (spares === null) return;
-    const target = [...people, ...spares];
+      return this.#askLeader(leader, { run: run.id, epoch, voters });
+    if (pending !== null) return;
+    const added = this.#listNewSpares(plan);
+    const target = [...people, ...plan.spares, ...added];
+    if (added.length < plan.missingSpares && !this.#mayOmitSpares(plan, target))
+      return this.#requestSpares(plan);
     const servers = target.filter((node) => !listActiveServers(run).includes(node));
-    if (servers.length === 0) this.#askLeader(run, leader, leadership, target);
+    if (servers.length === 0) this.#askLeader(leader, { run: run.id, epoch, voters: target });
     else this.#change({ kind: 'addServers', run: run.id, servers, committed: { epoch, index } });
   }
 
-  /** The leader's own client sends the request, because the acting member's node may be crashed or partitioned. */
-  #askLeader({ id: run }: RunEntry, leader: NodeId, leadership: string, voters: readonly NodeId[]): void {
-    const request = { leadership, voters, isDone: false };
+  /** New spares need the server and a teacher. If they fail to start, the people's arrivals and departures go first. */
+  #mayOmitSpares(plan: Plan, target: readonly NodeId[]): boolean {
+    const isUp = (node: NodeId): boolean => this.#room.isUp(node);
+    const hasQuorum = findVoterSetWithoutMajority({ voters: target, incoming: [] }, isUp) === null;
+    return this.#difference.lacksSpares && hasQuorum && !hasVoters(plan, target);
+  }
+
+  /**
+   * The leader's own client sends the request, because the acting member's node may be crashed or partitioned. The
+   * request lapses with the term, because that client would otherwise repeat it after an outage of any length.
+   */
+  #askLeader(leader: NodeId, { run, epoch, voters }: VoterRequest): void {
+    const request = { run, epoch, voters, isDone: false };
     this.#request = request;
-    const action = { kind: 'reconfigure' as const, voters: [...voters] };
+    const action = { kind: 'reconfigure' as const, voters: [...voters], epoch };
     this.#room.commands.sendToNode(leader, { kind: 'control', run, action }, (error) => {
       if (this.#request !== request) return;
       this.#request = error === null ? { ...request, isDone: true } : null;
@@ -309,6 +335,15 @@ export class RunUpkeep {
   get #nowMs(): number {
     return this.#room.page.scheduler.now();
   }
+}
+
+/** Returns whether a run has exactly these voters, no other servers and no change in progress. */
+function hasVoters(
+  { run, membership: { voters, learners, incoming } }: Plan,
+  nodes: readonly NodeId[],
+): boolean {
+  const isStable = learners.length + incoming.length === 0;
+  return isStable && areSameNodes(voters, nodes) && areSameNodes(listActiveServers(run), nodes);
 }
 
 function areSameNodes(a: readonly NodeId[], b: readonly NodeId[]): boolean {

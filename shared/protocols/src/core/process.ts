@@ -19,10 +19,11 @@ export type Removal = { readonly epoch: Epoch; readonly index: Index };
 
 /**
  * An administrator's request to change the voters or the leader. `reconfigure` replaces the current voters
- * with `voters`. Requests are idempotent: repeating one that is complete or in progress gives the same reply.
+ * with `voters`, and is refused after `epoch` if that is given. Requests are idempotent: repeating one that is complete
+ * or in progress gives the same reply.
  */
 export type AdminAction =
-  | { readonly kind: 'reconfigure'; readonly voters: readonly NodeId[] }
+  | { readonly kind: 'reconfigure'; readonly voters: readonly NodeId[]; readonly epoch?: Epoch }
   | { readonly kind: 'transferLeadership'; readonly to: NodeId };
 
 /**
@@ -149,6 +150,8 @@ export type RequestError =
   | 'unsupported'
   /** Another reconfiguration or leadership transfer is in progress. */
   | 'change-in-progress'
+  /** The epoch that a reconfiguration names has ended. Its leader may have begun the change. */
+  | 'conflict'
   /** The set of voters is invalid, or the requested leader is not a voter. */
   | 'bad-voters'
   /** A new node did not catch up with the log in time. The voters are unchanged. */

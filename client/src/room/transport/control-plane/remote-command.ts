@@ -1,4 +1,4 @@
-import { quotaKinds } from '@quorate/protocols/core';
+import { CounterSchema, quotaKinds } from '@quorate/protocols/core';
 import { submissionSchema } from '@quorate/protocols/custom';
 import { messageStepKinds } from '@quorate/runtime';
 import { byzantineSpecSchema, contestedSlotSchema } from '@quorate/runtime/faults';
@@ -36,7 +36,11 @@ const ClusterRequestSchema = v.object({
   kind: v.literal('control'),
   run: RunIdSchema,
   action: v.variant('kind', [
-    v.object({ kind: v.literal('reconfigure'), voters: ServerIdListSchema }),
+    v.object({
+      kind: v.literal('reconfigure'),
+      voters: ServerIdListSchema,
+      epoch: v.exactOptional(CounterSchema),
+    }),
     v.object({ kind: v.literal('transferLeadership'), to: NodeIdSchema }),
     v.object({ kind: v.picklist(['propose', 'read']), operation: OperationSchema }),
   ]),

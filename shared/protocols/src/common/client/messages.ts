@@ -44,6 +44,7 @@ export type AdminRequestMessage = {
 /** The reasons for which a leader can refuse an administrator's request. */
 export const adminRefusalReasons = [
   'change-in-progress',
+  'conflict',
   'bad-voters',
   'not-caught-up',
   'not-transferred',
@@ -171,7 +172,11 @@ export const votersSchema = v.pipe(nodeIdListSchema, v.minLength(1));
 export const configurationIdSchema = v.strictObject({ term: nonNegativeInt, index: nonNegativeInt });
 
 const actionSchema = v.variant('kind', [
-  v.strictObject({ kind: v.literal('reconfigure'), voters: votersSchema }),
+  v.strictObject({
+    kind: v.literal('reconfigure'),
+    voters: votersSchema,
+    epoch: v.exactOptional(nonNegativeInt),
+  }),
   v.strictObject({ kind: v.literal('transferLeadership'), to: ReceivedNodeIdSchema }),
 ]);
 

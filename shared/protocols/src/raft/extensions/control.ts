@@ -40,6 +40,8 @@ function onControl(step: RaftStepContext, leader: LeaderRole, message: AdminRequ
   const requester = { client, request };
   switch (action.kind) {
     case 'reconfigure':
+      if (action.epoch !== undefined && action.epoch < step.state.currentTerm)
+        return respondToAdminRequest(step, [requester], 'conflict');
       return onReconfigure(step, leader, requester, action.voters, configuration);
     case 'transferLeadership':
       return onTransferLeadership(step, leader, requester, action.to);

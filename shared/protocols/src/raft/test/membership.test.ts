@@ -1,5 +1,6 @@
 import { isolating } from '@quorate/runtime/testing';
 import { describe, expect, it } from 'vitest';
+import { makeControlRequest } from '../../../testing/index.js';
 import { raftServer } from '../raft.js';
 import {
   createClusterWithLeader,
@@ -75,6 +76,20 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
     expect(server.state.log.entries.some(({ kind }) => kind === 'configuration')).toBe(false);
     server.deliver('b', makeAppendSuccess(2, server.state.currentTerm));
     expect(server.state.configuration).toEqual(makeJointConfiguration(['a', 'b', 'c'], ['a', 'b']));
+  });
+
+  it('refuses a request that names an earlier term, and accepts one that names its own', () => {
+    const server = electAsLeader(createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }));
+    const { currentTerm } = server.state;
+    server.deliver('b', makeAppendSuccess(1, currentTerm));
+    const ask = (request: number, epoch: number) =>
+      server.deliver('z', makeControlRequest(request, { kind: 'reconfigure', voters: ['a', 'b'], epoch }));
+    expect(getSentMessages(ask(7, currentTerm - 1))).toMatchObject([
+      { to: 'z', message: { responses: [{ request: 7, status: 'refused', reason: 'conflict' }] } },
+    ]);
+    expect(server.state.configuration.incoming).toBeNull();
+    ask(8, currentTerm);
+    expect(server.state.configuration.incoming).toEqual(['a', 'b']);
   });
 
   it('logs each step of a reconfiguration with the servers involved', () => {
