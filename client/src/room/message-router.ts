@@ -99,7 +99,7 @@ export class MessageRouter {
     if (reachability.isInScope(peer)) presence.own.writeLazily();
   }
 
-  /** Sends a new neighbour the room document, and the records that it cannot get from their own tabs. */
+  /** Sends a new neighbour the room document, and the records that it may not get from their own tabs. */
   #greet(peer: NodeId): void {
     const { self, document, roster, reachability, presence, controlPlane, antiEntropy } = this.#components;
     const tab = roster.get(self);
@@ -108,8 +108,10 @@ export class MessageRouter {
       controlPlane.send(peer, { type: 'hello', document: document.version?.signed ?? null, tab });
     // In a large room, a tab requests all records on its first link, instead of receiving them on every link.
     const shared = reachability.isLargeRoom ? [] : presence.sharedRecords(peer).map(({ origin }) => origin);
-    const unlisted = shared.filter((id) => id === self || !reachability.isListed(id));
-    antiEntropy.sendRecords(peer, unlisted);
+    // The server still lists a phone that has just locked, and a group changes its voters according to these records.
+    const isNeeded = (id: NodeId): boolean =>
+      id === self || document.group !== null || !reachability.isListed(id);
+    antiEntropy.sendRecords(peer, shared.filter(isNeeded));
     if (reachability.isLargeRoom && reachability.peers.size === 1) antiEntropy.sendDigest();
     if (this.#catchUpRounds === 0) this.#scheduleCatchUp();
     this.#catchUpRounds = catchUp.rounds;

@@ -34,16 +34,21 @@ describe('handing over', () => {
   test.each([
     ['among friends', true],
     ['in a class', false],
-  ])('%s, moves the log and the leadership from the spares’ holder to a friend', async (_, isStudyGroup) => {
-    const { room, ada, bo, handOver, expectVoters, expectLog } = await openUsedTable(2, isStudyGroup);
-    expect(keepsLog(ada)).toBe(false);
-    await room.waitFor(ada.quorate.speed.set(1 / 40));
-    const { epoch } = ada.quorate.status();
-    await handOver(ada);
-    expect(readLeadership(bo)).toEqual([bo.id, epoch + 1]);
-    expectVoters('Bo', 'spare', 'spare', 'spare');
-    await expectLog(bo);
-  });
+  ])(
+    '%s, moves the log and the leadership from the spares’ holder to a friend’s tab',
+    async (_, isStudyGroup) => {
+      const { room, ada, bo, handOver, expectVoters, expectLog } = await openUsedTable(2, isStudyGroup);
+      expect(keepsLog(ada)).toBe(false);
+      await room.waitFor(ada.quorate.speed.set(1 / 40));
+      const { epoch } = ada.quorate.status();
+      await handOver(ada);
+      // Raft chooses the most up-to-date voter, which may be one of the friend's spares.
+      expect(room.findOwner(bo.quorate.status().leader ?? '')?.name).toBe('Bo');
+      expect(bo.quorate.status().epoch).toBe(epoch + 1);
+      expectVoters('Bo', 'spare', 'spare', 'spare');
+      await expectLog(bo);
+    },
+  );
 
   test.each([2, 3, 4])('keeps the leader if a follower leaves a table of %i', async (size) => {
     const { room, ada, bo, handOver, expectLog } = await openUsedTable(size);
@@ -76,6 +81,23 @@ describe('handing over', () => {
       await expectLog(bo);
     },
   );
+
+  test.each([
+    ['the teacher’s tab is closed', false],
+    ['the server is down', true],
+  ])('ends without new spares while %s, and they join later', async (_, isStudyGroup) => {
+    const { room, ada, bo, handOver, expectVoters, expectLog } = await openUsedTable(3, isStudyGroup);
+    if (isStudyGroup) room.setServerUp(false);
+    else room.host.close();
+    room.advance(10_000);
+    await handOver(ada);
+    expectVoters('Bo', 'Cy');
+    await expectLog(bo);
+    if (isStudyGroup) room.setServerUp(true);
+    else room.host.open();
+    expectVoters('Bo', 'Cy', 'spare', 'spare');
+    await expectLog(bo);
+  });
 
   test('lets a learner leave', async () => {
     const { room, ada, di, handOver, expectVoters } = await openUsedTable(3);
@@ -381,30 +403,92 @@ test('a newcomer gets a seat promptly although no member can witness that anothe
   expect(ada.quorate.room().group?.members).toContain(di.id);
 });
 
-describe.each([0, 25_000])('a host who goes away %i ms after a goodbye, and misses the return', (delayMs) => {
+describe.each([0, 500, 25_000])(
+  'a host who goes away %i ms after a goodbye, and misses the return',
+  (delayMs) => {
+    test.each([
+      ['offline', 'open'],
+      ['offline', 'closed'],
+      ['locked', 'open'],
+      ['locked', 'closed'],
+    ])('while %s, leaves the seat and the vote with a friend whose tab is %s', async (absence, state) => {
+      const { room, ada, bo, di, leave, expectVoters } = await openUsedTable(4);
+      leave(di);
+      room.advance(delayMs);
+      if (absence === 'offline') room.disconnect(ada, 120_000);
+      else room.lock(ada, true);
+      room.advance(50_000);
+      di.open();
+      room.advance(20_000);
+      expect(bo.quorate.status().voters).toContain(di.id);
+      if (state === 'closed') di.close();
+      room.advance(40_000);
+      if (absence === 'locked') room.unlock(ada);
+      for (let ms = 0; ms < 60_000; ms += 100) {
+        room.advance(100);
+        expect(bo.quorate.room().group?.members).toContain(di.id);
+        expect(bo.room.run?.excluded).toEqual([]);
+      }
+      expectVoters('Ada', 'Bo', 'Cy', 'Di');
+    });
+  },
+);
+
+describe.each([
+  ['among friends', true],
+  ['in a class', false],
+])('a phone that wakes up %s, and has missed a friend’s return', (_, isStudyGroup) => {
   test.each([
-    ['offline', 'open'],
-    ['offline', 'closed'],
-    ['locked', 'open'],
-    ['locked', 'closed'],
-  ])('while %s, leaves the seat and the vote with a friend whose tab is %s', async (absence, state) => {
-    const { room, ada, bo, di, leave, expectVoters } = await openUsedTable(4);
-    leave(di);
-    room.advance(delayMs);
-    if (absence === 'offline') room.disconnect(ada, 120_000);
-    else room.lock(ada, true);
-    room.advance(50_000);
+    ['leave', 12_000],
+    ['leave', 16_000],
+    ['hand-over', 3_000],
+  ])('after a %s, leaves the vote with that friend, whose phone locked %i ms ago', async (how, lockedMs) => {
+    const { room, ada, bo, di, leave, handOver } = await openUsedTable(4, isStudyGroup);
+    if (how === 'leave') leave(di);
+    else await handOver(di);
+    room.advance(5_000);
+    room.lock(ada, true);
+    room.advance(30_000);
     di.open();
-    room.advance(20_000);
+    room.advance(15_000);
     expect(bo.quorate.status().voters).toContain(di.id);
-    if (state === 'closed') di.close();
-    room.advance(40_000);
-    if (absence === 'locked') room.unlock(ada);
-    for (let ms = 0; ms < 60_000; ms += 100) {
-      room.advance(100);
-      expect(bo.quorate.room().group?.members).toContain(di.id);
-      expect(bo.room.run?.excluded).toEqual([]);
-    }
-    expectVoters('Ada', 'Bo', 'Cy', 'Di');
+    room.lock(di, true);
+    room.advance(lockedMs);
+    room.unlock(ada);
+    room.advance(20_000);
+    expect(bo.quorate.room().group?.members).toContain(di.id);
+    expect(bo.room.run?.excluded).toEqual([]);
+    expect(bo.quorate.status().voters).toContain(di.id);
   });
 });
+
+test.each(['admits a newcomer', 'locks the room'])(
+  'a friend’s removal holds although a founder who has missed it %s',
+  async (action) => {
+    const { room, ada, bo, cy, di, ed } = await openUsedTable(3);
+    ada.close();
+    room.advance(5_000);
+    di.open();
+    room.advance(15_000);
+    ada.open();
+    room.advance(10_000);
+    ada.close();
+    room.advance(5_000);
+    await room.waitFor(bo.quorate.members.remove(di.id));
+    room.advance(5_000);
+    di.close();
+    for (const tab of [bo, cy]) room.lock(tab, true);
+    room.advance(20_000);
+    ada.open();
+    room.advance(5_000);
+    if (action === 'admits a newcomer') ed.open();
+    else await room.waitFor(ada.quorate.members.lock());
+    room.advance(20_000);
+    for (const tab of [bo, cy]) room.unlock(tab);
+    room.advance(20_000);
+    for (const { room: page } of [ada, bo, cy]) {
+      expect(page.document?.removed).toContain(di.id);
+      expect(page.admission.policy.coHostList.coHosts).not.toContain(di.id);
+    }
+  },
+);

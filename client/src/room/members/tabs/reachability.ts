@@ -137,18 +137,16 @@ export class Reachability {
   }
 
   /**
-   * Returns whether a tab has pressed Leave, and has not come back. The server's list can outlast a goodbye. A
-   * tablemate, whose vote is at stake, is therefore back only once this tab or a responding neighbour links to it.
+   * Returns whether a tab has pressed Leave, and has not come back. A tablemate's own record decides, because the
+   * server's list can outlast a goodbye. The records of other tables do not reach this tab.
    */
   hasLeft(node: NodeId): boolean {
     const { self, roster, document } = this.#context;
     if (roster.get(node)?.left !== true) return false;
     const own = document.groupOf(self);
-    // Without a teacher, a leaver loses the seat, and would be seated again if they seemed to be present.
+    // Without a teacher there is only one table, and a leaver has lost their seat at it.
     const table = document.groupOf(node) ?? (document.version?.document.groupWork?.includesHost ? own : null);
-    if (own === null || table !== own || !this.isPresent(node)) return !this.isPresent(node);
-    const isLinkedTo = (peer: NodeId): boolean => this.responds(peer) && roster.linksOf(peer).includes(node);
-    return this.peers.has(node) || ![...this.peers].some(isLinkedTo);
+    return (own !== null && table === own) || !this.isPresent(node);
   }
 
   /** Returns the first of these tabs that is present. One that has fallen silent, such as a locked phone, comes last. */
