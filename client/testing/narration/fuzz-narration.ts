@@ -340,7 +340,11 @@ class NarratedTable {
   }
 
   #readTruth(): void {
-    const [witness] = this.#awake.toSorted((a, b) => a.awakeSinceMs - b.awakeSinceMs);
+    // A change reaches the phones at different times, and takes effect at each node as it does.
+    const versionOf = ({ tab }: Phone): number => tab.room.document?.version ?? 0;
+    const [witness] = this.#awake.toSorted(
+      (a, b) => versionOf(b) - versionOf(a) || a.awakeSinceMs - b.awakeSinceMs,
+    );
     if (witness !== undefined) this.#truth.read(witness.tab);
   }
 

@@ -72,6 +72,8 @@ test.each(
       9_010_242,
       // A page wakes up to a node's trace from before its restart.
       9_010_345,
+      // A phone that has just woken up clears a fault, and one page hears of that late.
+      12_000_256,
       463201060,
       57223514,
       17547321,
