@@ -121,7 +121,9 @@ test('a group recovers by itself once the teacher has removed a saboteur and her
     await dialog.getByRole('button', { name: 'Lock the room' }).click();
     for (const name of ['Eve Connected', 'Ada (2) Never appeared'])
       await dialog.getByRole('checkbox', { name }).check();
+    await expect(dialog).toContainText('Removing a friend erases the logs.');
     await dialog.getByRole('button', { name: 'Remove 2 selected' }).click();
+    await expect(ada.page.getByText('A member was removed, so the cluster starts again.')).toBeVisible();
     await expect(eve.page.getByRole('alert')).toContainText('The host removed this tab');
     await eve.page.goto(`${server.url}/?room=${await kim.code()}&name=Mal`);
     await expect(eve.page.getByRole('heading', { name: 'This room is locked' })).toBeVisible();

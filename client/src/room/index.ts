@@ -22,6 +22,7 @@ export {
   createRoomDocument,
   decodeDocumentVersion,
   emptyStoredGroups,
+  getGeneration,
   getHostFingerprint,
   InvalidDocumentVersionError,
   isValidHostFingerprint,

@@ -5,6 +5,7 @@ export const lobbyText = defineText('lobby', {
   locked: 'Room locked',
   scan: 'Scan to join',
   orOpen: 'or open',
+  membersOpen: 'Members can open',
   andType: 'and enter',
   copy: 'Copy link',
   enlargeCode: 'Enlarge the code',
@@ -156,6 +157,9 @@ export const membersText = defineText('members', {
     count === 1 ? '1 more member has never appeared.' : `${count} more members have never appeared.`,
   remove: (count: number) => (count === 0 ? 'Remove' : `Remove ${count} selected`),
   selectFirst: 'Select members first.',
+  restartsGroup: 'Removing a student who is taking part restarts their group’s cluster or round.',
+  restartsTable:
+    'Removing a friend erases the logs. If they are only away, tap their node and continue without them.',
   lockFirst: 'Lock the room too, or they can return under a new name.',
   removed: (count: number) => `Removed (${count})`,
   waiting: (count: number) => `${count} waiting to join`,

@@ -4,6 +4,7 @@ import { isTabIsolated, usesRelay } from '../../api/link-paths.js';
 import type { AuthFailure, QuotaReport } from '../../api/types.js';
 import { canControl } from '../../cluster/cluster.js';
 import { getProtocolName } from '../../protocols/registry.js';
+import { getGeneration } from '../../room/index.js';
 import { Button } from '../../ui/Button.js';
 import { usePeriodicRerender, useSustainedCondition } from '../../ui/hooks/timers.js';
 import { Notice } from '../../ui/Notice.js';
@@ -19,6 +20,7 @@ import { useConnection, useRoom, useStores } from '../../workbench/stores/index.
 import {
   findRunStarter,
   getAssignment,
+  getCurrentGroup,
   getRoomInfo,
   getTabs,
   showsLessonOrLab,
@@ -41,6 +43,7 @@ export function RoomNotices() {
       {connection !== null && <ServerOfflineNotice />}
       {/* A tab that is cut off from all others cannot know whether the host has left. */}
       {!isTabIsolated(getRoomInfo(room)) && <HostAbsentNotice />}
+      <RemovalNotice />
       {!showsLessonOrLab(room) && <NewRunNotice />}
       {!showsLessonOrLab(room) && <PausedByNotice />}
       <SignalingNotice />
@@ -201,24 +204,57 @@ function ReopenedRoomPrompt() {
   );
 }
 
-/** How long the notice of a new run stays, in ms. */
-const noticeMs = 8_000;
+/** How long the notice of a new run stays, in ms. After a removal, spare nodes may have to start first. */
+const noticeMs = { newRun: 8_000, removal: 20_000 } as const;
+
+/** Identifies what this tab's group works on. The generation rises whenever one of its members is removed. */
+function useActivity() {
+  const { cluster, room } = useStores();
+  const { run, group } = cluster.status.value;
+  const assignment = getAssignment(room);
+  const generation = assignment ? getGeneration(assignment, getCurrentGroup(room)?.number ?? 0) : 0;
+  return { activity: `${assignment?.serial} ${group}`, generation, run };
+}
+
+/** Explains that a removal has discarded the run that this tab was showing. */
+function RemovalNotice() {
+  const { navigation } = useStores();
+  const now = useActivity();
+  const last = useRef(now);
+  const [isShown, setShown] = useState(false);
+  useEffect(() => {
+    const { activity, run } = last.current;
+    // The run survives if the removed member had no part in it.
+    setShown(activity === now.activity && run !== null && run !== now.run);
+    const timer = setTimeout(() => setShown(false), noticeMs.removal);
+    return () => clearTimeout(timer);
+  }, [now.activity, now.generation]);
+  useEffect(() => {
+    last.current = now;
+  });
+  return isShown && !navigation.isProjector ? (
+    <Notice key={now.generation}>
+      <p>{actionText.value.restartedByRemoval}</p>
+    </Notice>
+  ) : null;
+}
 
 /** Names the member who replaced the run that this tab was showing. */
 function NewRunNotice() {
   const { cluster, room, roster, navigation } = useStores();
-  const { run, protocol, group } = cluster.status.value;
-  // Opening another group or starting another activity replaces nobody's run.
-  const activity = `${getAssignment(room)?.serial} ${group}`;
-  const lastActivity = useRef<string | null>(null);
+  const { protocol } = cluster.status.value;
+  const { activity, generation, run } = useActivity();
+  // Nobody has replaced the run after a removal, or if another group or another activity is shown.
+  const context = `${activity} ${generation}`;
+  const lastContext = useRef<string | null>(null);
   const [isShown, setShown] = useState(false);
   useEffect(() => {
     if (run === null) return undefined;
-    setShown(lastActivity.current === activity);
-    lastActivity.current = activity;
-    const timer = setTimeout(() => setShown(false), noticeMs);
+    setShown(lastContext.current === context);
+    lastContext.current = context;
+    const timer = setTimeout(() => setShown(false), noticeMs.newRun);
     return () => clearTimeout(timer);
-  }, [run]);
+  }, [run, generation]);
   const by = findRunStarter(room);
   if (!isShown || protocol === null || by === null || by === roster.self?.id || navigation.isProjector)
     return null;

@@ -53,5 +53,6 @@ export const actionText = defineText('action', {
   crash: (name: string) => `Crash ${name}`,
   restart: (name: string) => `Restart ${name}`,
   pausedBy: (name: string) => `${name} paused the cluster.`,
+  restartedByRemoval: 'A member was removed, so the cluster starts again.',
   startedBy: (name: string, protocol: string) => `${name} started a new run of ${protocol}.`,
 });

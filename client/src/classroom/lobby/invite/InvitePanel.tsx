@@ -38,12 +38,12 @@ export function InvitePanel() {
   const room = useRoom();
   const text = lobbyText.value;
   const invite = useInvite();
-
+  const isLocked = getRoomInfo(room)?.locked === true;
   const [host, scheme] = invite.address.split('//').reverse();
   return (
     <section class="invite" aria-label={text.scan}>
-      <h1>{getRoomInfo(room)?.locked ? text.locked : text.scan}</h1>
-      <p class="muted">{text.orOpen}</p>
+      <h1>{isLocked ? text.locked : text.scan}</h1>
+      <p class="muted">{isLocked ? text.membersOpen : text.orOpen}</p>
       <p class="address">
         {scheme && `${scheme}//`}
         {/* Browsers do not break a line before a digit, so offer a break here. */}

@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { listSeated } from '../../../api/seating.js';
 import type { MemberInfo } from '../../../api/types.js';
 import { Button } from '../../../ui/Button.js';
 import { usePeriodicRerender, useSustainedCondition } from '../../../ui/hooks/timers.js';
@@ -7,7 +8,13 @@ import { commonText } from '../../../ui/text/common.text.js';
 import { formatTimeOfDay } from '../../../ui/text/format-time.js';
 import { type Action, ActionButton, controlRoom } from '../../../workbench/actions/action.js';
 import { type Stores, useRoom } from '../../../workbench/stores/index.js';
-import { canManageRoom, getRoomInfo, getTabs, isStudyGroup } from '../../../workbench/stores/room.js';
+import {
+  canManageRoom,
+  getAssignment,
+  getRoomInfo,
+  getTabs,
+  isStudyGroup,
+} from '../../../workbench/stores/room.js';
 import { RenameForm } from '../participants/ParticipantDetails.js';
 import { membersText, roomControlText } from '../text.js';
 import './members.css';
@@ -27,7 +34,7 @@ type Row = MemberInfo & {
 /** Returns the admitted members, latest first. */
 function listRows(room: Stores['room']): Row[] {
   const tabs = new Map(getTabs(room).map((tab) => [tab.id, tab]));
-  const seated = getRoomInfo(room)?.groupWork?.groups.flatMap(({ members }) => members) ?? [];
+  const seated = listSeated(getRoomInfo(room)?.groupWork);
   return listNamedMembers(room)
     .toReversed()
     .map((member) => {
@@ -110,6 +117,9 @@ export function MembersDialog() {
           <MemberRow key={row.id} row={row} isSelected={selected.includes(row.id)} toggle={toggle} />
         ))}
       </ul>
+      {removable.length > 0 && getAssignment(room) !== null && (
+        <p>{isStudyGroup(room) ? text.restartsTable : text.restartsGroup}</p>
+      )}
       {(removable.length > 0 || !isStudyGroup(room)) && (
         <div class="buttons">
           <ActionButton action={remove} />
