@@ -162,4 +162,22 @@ describe.each([
     });
     expect(progress).toMatchObject({ players: { length: 3 }, spares: { length: 1 } });
   });
+
+  it('keeps a spare’s name in its role if the group goes on without its holder', async () => {
+    const findFirstSpare = ({ progress: { facts, spares } }: RoomPlayers) =>
+      [facts['nodes']].flat().indexOf(spares[0]);
+    await play(3, async (group) => {
+      await group.decideByHand({ until: steps[2] });
+      const [position, spare] = [findFirstSpare(group), group.progress.spares[0]];
+      const holder = String(group.progress.players.at(-1));
+      // While its spares run, `group.close` only crashes a holder's node.
+      for (const tab of group.tabOf(holder).spares.values()) tab.close();
+      await group.close(holder);
+      await group.sleep(60_000);
+      await group.driverOf().proceed();
+      await group.decideByHand({ until: steps[4] });
+      expect(group.progress.spares).not.toContain(spare);
+      expect(findFirstSpare(group)).toBe(position);
+    });
+  });
 });

@@ -44,6 +44,8 @@ export type RoundContext<RoundFacts = Facts> = {
   readonly history: RunHistory;
   /** The members that take part, and then any spares. The order rotates with each attempt, so assign roles by position. */
   readonly players: readonly NodeId[];
+  /** The spares among `players`, in the order of their names. */
+  readonly spares: readonly NodeId[];
   /** The facts of the set-up and of the goals that have been reached. */
   readonly facts: RoundFacts;
   /** Each member's latest answer during this attempt. The predictions are not included. */

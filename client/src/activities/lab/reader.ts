@@ -64,6 +64,7 @@ export class LabReader {
       stage,
       history,
       players,
+      spares: progress.spares,
       facts,
       answers: getAttemptAnswers(progress, this.store.read().answers),
       hasCrashed: (node, incarnation = incarnations?.[players.indexOf(node)] || undefined) =>

@@ -60,6 +60,8 @@ export type Scene<State> = {
 
 export type ScriptFacts = {
   readonly nodes: readonly NodeId[];
+  /** The spares of the latest step. */
+  readonly spares?: readonly NodeId[];
   /** Number of steps that the nodes have played. */
   readonly played: number;
   /** The latest step's `Scene`, as JSON. A reloaded page needs no trace to show it. */
@@ -76,12 +78,14 @@ export type ScriptFacts = {
 export async function playStep<State>(
   script: Script<State>,
   step: ScriptStep<State>,
-  { stage, players, facts }: RoundContext<ScriptFacts>,
+  { stage, players, spares, facts }: RoundContext<ScriptFacts>,
 ): Promise<ScriptFacts> {
   const steps = Object.values(script.steps);
   const earlier = steps.slice(0, steps.indexOf(step));
-  const unused = [...without(players, ...facts.nodes)];
-  const nodes = facts.nodes.flatMap((node) => (players.includes(node) ? node : (unused.shift() ?? [])));
+  // Another holder's spares have the same names, so each takes the place of its namesake.
+  const successors = facts.nodes.map((node) => spares.find((_, i) => facts.spares?.[i] === node) ?? node);
+  const unused = [...without(players, ...successors)];
+  const nodes = successors.flatMap((node) => (players.includes(node) ? node : (unused.shift() ?? [])));
   const current = new ScriptedRun(stage, nodes);
   const isIntact = stage.status.paused && getFingerprint(script, current) === facts.fingerprint;
   const run = isIntact ? current : await startRun(script, stage, nodes);
@@ -103,6 +107,7 @@ export async function playStep<State>(
     throw new QuorateError('unreachable', 'A node restarted during the step.');
   return {
     nodes: run.nodes,
+    spares,
     played: earlier.length + 1,
     scene: JSON.stringify({ turns, states: readStates(script, run) } satisfies Scene<State>),
     deciders: turns.map(({ node }) => node),
