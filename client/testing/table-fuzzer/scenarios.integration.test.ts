@@ -1,5 +1,8 @@
+import { assert } from '@quorate/protocols/core';
 import { describe, expect, test } from 'vitest';
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
+import { promisify } from '../../src/room/index.js';
+import { startGroupRun } from '../../src/room/upkeep/index.js';
 import { raftActivity, returnWithoutStorage } from '../simulated-room/groups.js';
 import { getTabByIndex } from '../simulated-room/room-helpers.js';
 import { openTable } from './open-table.js';
@@ -323,4 +326,17 @@ test('a witnessed change of the protocol is reported as lost if the other half o
     quorate.room().rejectedUpdates.some(({ kind }) => kind === 'conflict'),
   );
   expect(notified.map(({ name }) => name)).toEqual(['Cy']);
+});
+
+test('a run that a tab starts by itself does not replace the one that its user has just chosen', async () => {
+  const { room, ada, bo } = await openTable(4, 'pbft');
+  room.advance(2_000);
+  const { document } = ada.room;
+  assert(document !== null, 'there is no document');
+  const start = (protocol: string, isStillDue?: () => boolean) =>
+    promisify((done) => startGroupRun(ada.room, document, { protocol }, done, isStillDue));
+  const outcomes = await room.waitFor(Promise.allSettled([start('zab'), start('pbft', () => true)]));
+  room.advance(2_000);
+  expect(outcomes.map(({ status }) => status)).toEqual(['fulfilled', 'rejected']);
+  expect(bo.quorate.status().protocol).toBe('zab');
 });

@@ -214,12 +214,13 @@ export class ChangeAuthor<Version extends AnyVersion> {
   #commit({ version, base, own }: Attempt<Version>, done: DoneCallback): void {
     const { current, compare, combine, adopt } = this.#context;
     this.#context.own.add(own);
-    // A requester's changes do not make its own queued ones lapse.
+    // A user's changes do not make their own queued ones lapse. An automatic one was derived from the earlier state.
     const [before, after] = [combine(base).document, combine(version).document];
     for (const queued of this.#requests)
       if (
         queued.by === own.by &&
         !queued.isRepeat &&
+        !queued.isAutomatic &&
         queued.precondition === getPrecondition(before, queued.change)
       )
         queued.precondition = getPrecondition(after, queued.change);
