@@ -79,6 +79,8 @@ const leaderClaims: Claims = {
     real.nodes.every((node) => !node.isLeader || real.isStale(node)),
   '@ (asked for votes, and )?won term #.*|@ asked with ballot #, .*|A view change made @ the primary of view #':
     ({ a, n }) => a.isLeader && a.epoch === n,
+  '@ cannot collect # promises while these faults last': ({ real, a, n }) =>
+    n === real.quorum && countSupporters(real, a) < n,
   'No election can succeed while .*': (parts) =>
     areAll(parts, (node) => countSupporters(parts.real, node) < parts.real.quorum),
   '@ refuses to vote for @, whose log is behind': ({ real, a, b }) =>

@@ -307,7 +307,7 @@ class NarratedTable {
     const isOver = ({ sentence }: Phone): boolean =>
       (endings.test(sentence) ||
         (this.#isUntouched && newVoters.test(sentence)) ||
-        (hasFaults() && /terms have had no leader|No election can succeed/.test(sentence))) &&
+        (hasFaults() && /terms have had no leader|No election can succeed|cannot collect/.test(sentence))) &&
       /\| .|All nodes/.test(sentence);
     for (let ms = 0; ms < outcomeMs; ms += turnMs) {
       await this.#pass(turnMs);

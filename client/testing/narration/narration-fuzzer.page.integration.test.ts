@@ -74,6 +74,8 @@ test.each(
       9_010_345,
       // A phone that has just woken up clears a fault, and one page hears of that late.
       12_000_256,
+      // A silent node and a cut link leave each proposer one promise short.
+      16_000_043,
       463201060,
       57223514,
       17547321,

@@ -36,6 +36,8 @@ export const multiPaxos: typeof multiPaxosText.value = {
     `${node}의 요청에 정족수 이상이 ${formatNumber(epoch)}보다 작은 제안 번호(ballot)는 거절하기로 약속했습니다.`,
   noLeaderWhy: '먼저 타임아웃된 노드가 더 큰 제안 번호로 1단계(준비)를 시작합니다.',
   countdown: (seconds) => `${seconds}초 뒤 먼저 타임아웃되는 노드가 더 큰 제안 번호로 1단계를 시작합니다.`,
+  blockedProposer: (proposer, needed) =>
+    `지금의 장애가 이어지는 동안 ${appendKoreanParticle(proposer, '은/는')} 약속 ${needed}개를 모을 수 없습니다.`,
   rejectedProposer: (proposer, leader) =>
     `${appendKoreanParticle(proposer, '이/가')} 리더가 되려 하지만, ${leader}의 하트비트를 받는 노드들이 거절합니다.`,
   leaderChanges: {

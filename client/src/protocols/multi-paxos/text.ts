@@ -40,6 +40,8 @@ export const multiPaxosText = defineText('multiPaxos', {
   noLeaderWhy: 'The first node to time out starts phase 1 (prepare) with a higher ballot.',
   countdown: (seconds: number) =>
     `The first node times out in ${seconds}\u00a0s, and starts phase 1 with a higher ballot.`,
+  blockedProposer: (proposer: string, needed: number) =>
+    `${proposer} cannot collect ${needed} promises while these faults last.`,
   rejectedProposer: (proposer: string, leader: string) =>
     `${proposer} tries to take over, but nodes that still get ${leader}’s heartbeats refuse.`,
   leaderChanges: {
@@ -57,4 +59,4 @@ export const multiPaxosText = defineText('multiPaxos', {
     'note:ballot-won': (me, d) =>
       `${me} completed phase 1 and is the leader: a quorum promised ballot ${formatEventField(d, 'ballot')} for all later slots.`,
   }),
-} satisfies LogText<'phase-1'> & Record<'rejectedProposer', unknown>);
+} satisfies LogText<'phase-1'> & Record<'blockedProposer' | 'rejectedProposer', unknown>);

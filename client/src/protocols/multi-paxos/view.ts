@@ -16,7 +16,7 @@ function findLeaderChange(narration: KnownNarration): LeaderChange<'phase-1'> | 
   return found && { ...found, nodes: found.nodes.slice(0, 1), step: 'phase-1', overridesLeader: false };
 }
 
-/** Says why a proposer cannot win: it has too few links, or the other nodes still have a leader. */
+/** Says why a proposer cannot win: it has too few links or supporters, or the other nodes still have a leader. */
 function explainRejectedProposer(run: NarratedRun, episode: Episode, step?: 'phase-1'): string | null {
   const { narration } = run.state;
   const leader = findLeader(narration.nodeTable) ?? '';
@@ -24,6 +24,8 @@ function explainRejectedProposer(run: NarratedRun, episode: Episode, step?: 'pha
   if (proposer === undefined) return null;
   const minority = step && describeMinority(run, proposer);
   if (minority) return joinSentences(minority.text, minority.why);
+  if (step && !hasQuorum(run, episode, proposer))
+    return multiPaxosText.value.blockedProposer(run.name(proposer), run.quorum.needed);
   if (!hasQuorum(run, episode, leader)) return null;
   const reached = listReachable(narration, proposer, run.quorum.voters);
   return reached.includes(leader) || !hasQuorum(run, episode, proposer)
