@@ -151,7 +151,7 @@ export const members: typeof membersText.value = {
   unseen: (count) => `연결된 적 없는 참가자가 ${count}명 더 있습니다.`,
   remove: (count) => (count === 0 ? '내보내기' : `선택한 ${count}명 내보내기`),
   selectFirst: '먼저 참가자를 선택하세요.',
-  restartsGroup: '참여 중인 학생을 내보내면 그 그룹의 클러스터나 라운드가 처음부터 다시 시작됩니다.',
+  restartsGroup: '참여 중인 사람을 내보내면 그 그룹의 클러스터나 라운드가 처음부터 다시 시작됩니다.',
   restartsTable:
     '친구를 내보내면 로그가 지워집니다. 자리만 비운 친구라면 그 노드를 눌러 친구 없이 계속하세요.',
   lockFirst: '방을 잠그지 않으면 다른 이름으로 다시 들어올 수 있습니다.',

@@ -157,7 +157,7 @@ export const membersText = defineText('members', {
     count === 1 ? '1 more member has never appeared.' : `${count} more members have never appeared.`,
   remove: (count: number) => (count === 0 ? 'Remove' : `Remove ${count} selected`),
   selectFirst: 'Select members first.',
-  restartsGroup: 'Removing a student who is taking part restarts their group’s cluster or round.',
+  restartsGroup: 'Removing someone who is taking part restarts their group’s cluster or round.',
   restartsTable:
     'Removing a friend erases the logs. If they are only away, tap their node and continue without them.',
   lockFirst: 'Lock the room too, or they can return under a new name.',

@@ -76,8 +76,10 @@ export class RunUpkeep {
   /** True while a change to the document or a request for spares is in progress. */
   #isBusy = false;
   #retryAtMs = 0;
-  /** The difference that this tab last saw, since when, when it last saw a command in flight, and whether spares failed to start. */
-  #difference = { key: '', sinceMs: 0, pendingAtMs: 0, lacksSpares: false };
+  /** The difference that this tab last saw, since when, and when it last saw a command in flight. */
+  #difference = { key: '', sinceMs: 0, pendingAtMs: 0 };
+  /** True if the spares of this tab's latest request did not start. */
+  #lacksSpares = false;
   /** The request whose former voters are not retired yet. `isDone` means that its `voters` are committed. */
   #request: (VoterRequest & { readonly isDone: boolean }) | null = null;
 
@@ -182,7 +184,7 @@ export class RunUpkeep {
   /** Records the difference that this tab sees now, and returns for how long it has seen it, in ms. */
   #followDifference(key: string): number {
     if (key !== this.#difference.key)
-      this.#difference = { key, sinceMs: this.#nowMs, pendingAtMs: -Infinity, lacksSpares: false };
+      this.#difference = { key, sinceMs: this.#nowMs, pendingAtMs: -Infinity };
     return this.#nowMs - this.#difference.sinceMs;
   }
 
@@ -245,10 +247,9 @@ export class RunUpkeep {
   }
 
   #requestSpares({ holder, spares, missingSpares }: Plan): void {
-    const difference = this.#difference;
     this.#perform((done) =>
       requestSpares(this.#room, holder, spares.length + missingSpares, (error) => {
-        difference.lacksSpares = error !== null && error.code !== 'unreachable';
+        this.#lacksSpares = error !== null && error.code !== 'unreachable';
         done(error);
       }),
     );
@@ -285,7 +286,7 @@ export class RunUpkeep {
   #mayOmitSpares(plan: Plan, target: readonly NodeId[]): boolean {
     const isUp = (node: NodeId): boolean => this.#room.isUp(node);
     const hasQuorum = findVoterSetWithoutMajority({ voters: target, incoming: [] }, isUp) === null;
-    return this.#difference.lacksSpares && hasQuorum && !hasVoters(plan, target);
+    return this.#lacksSpares && hasQuorum && !hasVoters(plan, target);
   }
 
   /**

@@ -19,8 +19,8 @@ export type Removal = { readonly epoch: Epoch; readonly index: Index };
 
 /**
  * An administrator's request to change the voters or the leader. `reconfigure` replaces the current voters
- * with `voters`, and is refused after `epoch` if that is given. Requests are idempotent: repeating one that is complete
- * or in progress gives the same reply.
+ * with `voters`. Requests are idempotent: repeating one that is complete or in progress gives the same reply. The
+ * exception is one that names an `epoch`, which every later leader refuses.
  */
 export type AdminAction =
   | { readonly kind: 'reconfigure'; readonly voters: readonly NodeId[]; readonly epoch?: Epoch }

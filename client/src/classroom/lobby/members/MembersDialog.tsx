@@ -14,6 +14,7 @@ import {
   getRoomInfo,
   getTabs,
   isStudyGroup,
+  showsTable,
 } from '../../../workbench/stores/room.js';
 import { RenameForm } from '../participants/ParticipantDetails.js';
 import { membersText, roomControlText } from '../text.js';
@@ -118,7 +119,7 @@ export function MembersDialog() {
         ))}
       </ul>
       {removable.length > 0 && getAssignment(room) !== null && (
-        <p>{isStudyGroup(room) ? text.restartsTable : text.restartsGroup}</p>
+        <p>{isStudyGroup(room) && showsTable(room) ? text.restartsTable : text.restartsGroup}</p>
       )}
       {(removable.length > 0 || !isStudyGroup(room)) && (
         <div class="buttons">
