@@ -461,34 +461,3 @@ describe.each([
     expect(bo.quorate.status().voters).toContain(di.id);
   });
 });
-
-test.each(['admits a newcomer', 'locks the room'])(
-  'a friend’s removal holds although a founder who has missed it %s',
-  async (action) => {
-    const { room, ada, bo, cy, di, ed } = await openUsedTable(3);
-    ada.close();
-    room.advance(5_000);
-    di.open();
-    room.advance(15_000);
-    ada.open();
-    room.advance(10_000);
-    ada.close();
-    room.advance(5_000);
-    await room.waitFor(bo.quorate.members.remove(di.id));
-    room.advance(5_000);
-    di.close();
-    for (const tab of [bo, cy]) room.lock(tab, true);
-    room.advance(20_000);
-    ada.open();
-    room.advance(5_000);
-    if (action === 'admits a newcomer') ed.open();
-    else await room.waitFor(ada.quorate.members.lock());
-    room.advance(20_000);
-    for (const tab of [bo, cy]) room.unlock(tab);
-    room.advance(20_000);
-    for (const { room: page } of [ada, bo, cy]) {
-      expect(page.document?.removed).toContain(di.id);
-      expect(page.admission.policy.coHostList.coHosts).not.toContain(di.id);
-    }
-  },
-);

@@ -340,3 +340,18 @@ test('a run that a tab starts by itself does not replace the one that its user h
   expect(outcomes.map(({ status }) => status)).toEqual(['fulfilled', 'rejected']);
   expect(bo.quorate.status().protocol).toBe('zab');
 });
+
+test('a run that a tab starts by itself does not end the pause that its user has just requested', async () => {
+  const { room, ada, bo } = await openTable(4, 'pbft');
+  room.advance(2_000);
+  const { document, run } = ada.room;
+  assert(document !== null && run !== null, 'there is no run');
+  const next = { protocol: 'pbft', turnover: { joined: [], left: [] } };
+  const pausing = promisify((done) =>
+    ada.room.change({ kind: 'pause', run: run.id, paused: true, until: null }, done),
+  );
+  const starting = promisify((done) => startGroupRun(ada.room, document, next, done, () => true));
+  await room.waitFor(Promise.allSettled([pausing, starting]));
+  room.advance(2_000);
+  expect(bo.quorate.status()).toMatchObject({ run: run.id, paused: true });
+});

@@ -10,8 +10,8 @@ import { getCurrentKey } from '../document/replaced-keys.js';
 import { isInflated } from '../document/sign-document.js';
 import { isListExtensible, type RoomDocumentVersion } from '../document/signed.js';
 import { findSpare, listSpares } from '../document/spares.js';
-import { checkDocumentChangePermission } from './change-rules.js';
-import type { ChangeContext, ChangedFields, ChangeOf, Reducers } from './changes.js';
+import { checkDocumentChangePermission, mayChangeCoHostList } from './change-rules.js';
+import type { ChangeContext, ChangedFields, ChangeOf, DocumentChange, Reducers } from './changes.js';
 import { createPermissionDeniedError, listSigners } from './permissions.js';
 
 const { maxMembers, maxCoHosts, maxFormerCoHosts } = signalingLimits;
@@ -62,10 +62,11 @@ export const admissionReducers = {
 
 /**
  * Returns a version with the rules of a policy that outranks it. The server reports a policy without its document, and
- * a change to the older document must not undo that policy's lock, removals or dismissals.
+ * a change to the older document must not undo that policy's lock, removals or dismissals. Throws `conflict` if a co-host's change would.
  */
 export function applyNewerRules(
   version: RoomDocumentVersion,
+  change: DocumentChange,
   signer: NodeId,
   newest = version.policy,
 ): RoomDocumentVersion {
@@ -73,9 +74,14 @@ export function applyNewerRules(
   if (comparePolicies(newest, policy) <= 0 || haveSameRules(newest, policy)) return version;
   // Only a hostile co-host signs such a number.
   if (isInflated(newest.version)) return version;
-  // Only the host can sign any list. If a co-host's version restores a dismissed key, its dismissal is repeated.
-  const dismissed =
-    signer === document.host ? without(newest.admission.formerCoHosts, newest.coHostList.coHosts) : [];
+  // The policy may be a hostile co-host's, so it does not take the place of a dismissal that the change itself makes.
+  const kept = [...newest.coHostList.coHosts, ...listRevokedKeys(change)];
+  const dismissed = without(policy.coHostList.coHosts, kept).filter((node) =>
+    newest.admission.formerCoHosts.includes(node),
+  );
+  // Any other change stays in the earlier epoch, and is outranked.
+  if (dismissed.length > 0 && !mayChangeCoHostList(change)) return version;
+  if (dismissed.length > 0 && signer !== document.host) throw createOutdatedRulesError();
   const coHostList = { ...version.coHostList, coHosts: without(version.coHostList.coHosts, dismissed) };
   const removed = without(newest.removed, coHostList.coHosts);
   const groupWork = document.groupWork && revokeSeats(document.groupWork, without(removed, document.removed));
@@ -84,6 +90,14 @@ export function applyNewerRules(
     coHostList,
     document: { ...document, admission: newest.admission, removed, groupWork },
   };
+}
+
+export function createOutdatedRulesError(): QuorateError {
+  return new QuorateError('conflict', 'The room has newer rules than this tab. Try again, or ask the host.');
+}
+
+function listRevokedKeys(change: DocumentChange): readonly NodeId[] {
+  return change.kind === 'remove' ? change.nodes : change.kind === 'dismiss' ? [change.node] : [];
 }
 
 /**
@@ -95,8 +109,7 @@ function dismiss(
   change: ChangeOf<'dismiss' | 'remove'>,
   { version, signer }: ChangeContext,
 ): ChangedFields {
-  const named = change.kind === 'dismiss' ? [change.node] : change.nodes;
-  const dismissed = version.coHostList.coHosts.filter((node) => named.includes(node));
+  const dismissed = version.coHostList.coHosts.filter((node) => listRevokedKeys(change).includes(node));
   if (dismissed.length === 0) return {};
   if (dismissed.some((node) => checkDocumentChangePermission(version, signer, { kind: 'dismiss', node })))
     throw createPermissionDeniedError();

@@ -62,7 +62,13 @@ const admissionChange = { ...durableFact, changesAdmission: true } as const;
 
 const changeRules: { readonly [Kind in DocumentChangeKind]: ChangeRule<Kind> } = {
   // A new generation starts without a run or a poll.
-  start: { ...runControl, who: may.starters, inherits: null },
+  start: {
+    ...runControl,
+    who: may.starters,
+    inherits: null,
+    // A run that nobody has requested must not end a pause.
+    madeAgainst: (document, { run }) => [activity(document), run.turnover && document.runs.at(-1)?.paused],
+  },
   stop: { ...runControl, who: may.operators, inherits: null },
   addServers: { ...runControl, who: may.operators, inherits: null, isAutomatic: true },
   retireServers: { ...runControl, who: may.operators, inherits: null, isAutomatic: true },
@@ -187,6 +193,11 @@ export function isControl({ kind }: DocumentChange): boolean {
 
 export function changesAdmission({ kind }: DocumentChange): boolean {
   return 'changesAdmission' in changeRules[kind];
+}
+
+/** Returns whether a change can come with a new co-host list, which outranks every version with the earlier one. */
+export function mayChangeCoHostList(change: DocumentChange): boolean {
+  return changesAdmission(change) || change.kind === 'appoint';
 }
 
 export function isAutomaticKind({ kind }: DocumentChange): boolean {

@@ -9,6 +9,7 @@ import {
   checkDocumentChangePermission,
   getPrecondition,
   isControl,
+  mayChangeCoHostList,
   needsWitness,
 } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
@@ -169,9 +170,11 @@ export class ChangeAuthor<Version extends AnyVersion> {
     if (request.attemptsLeft === 0)
       return new QuorateError('busy', 'The change kept conflicting with other changes. Try again.');
     request.attemptsLeft -= 1;
-    const mayOutrank = isWitnessed || changesAdmission(change) || change.kind === 'appoint';
-    const base = key === null && mayOutrank ? applyNewerRules(whole, self, admission?.policy) : whole;
-    const applied = catchQuorateError(() => applyDocumentChange(base, change, self, dateMs(), by));
+    const mayOutrank = key === null && (isWitnessed || mayChangeCoHostList(change));
+    const applied = catchQuorateError(() => {
+      const base = mayOutrank ? applyNewerRules(whole, change, self, admission?.policy) : whole;
+      return applyDocumentChange(base, change, self, dateMs(), by);
+    });
     // A durable change applies to any version the first time. The reducer's error, if any, is the more precise one.
     if (applied instanceof QuorateError || !(isControl(change) || request.isRepeat)) return applied;
     const isStillMeant = request.precondition === getPrecondition(whole.document, change);

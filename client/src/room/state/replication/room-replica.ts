@@ -1,7 +1,8 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { comparePolicies, signalingLimits } from '@quorate/runtime/wire';
-import { QuorateError } from '../../../api/error.js';
+import type { QuorateError } from '../../../api/error.js';
 import type { RejectedRoomUpdate } from '../../../api/types.js';
+import { createOutdatedRulesError } from '../changes/admission-changes.js';
 import { changesAdmission } from '../changes/change-rules.js';
 import type { DocumentChange } from '../changes/changes.js';
 import { listSigners } from '../changes/permissions.js';
@@ -124,9 +125,7 @@ export class RoomDocumentReplica extends DocumentReplica<RoomDocumentVersion> {
       if (!version || step !== 'admission' || comparePolicies(version.policy, newest) > 0)
         return done(version);
       // The server would ignore these rules. Only a co-host can be outranked here.
-      done(
-        new QuorateError('conflict', 'The room has newer rules than this tab. Try again, or ask the host.'),
-      );
+      done(createOutdatedRulesError());
     });
   }
 }
