@@ -72,7 +72,7 @@ test.each(
       9_010_242,
       // A page wakes up to a node's trace from before its restart.
       9_010_345,
-      // A phone that has just woken up clears a fault, and one page hears of that late.
+      // A phone that has just woken up clears a fault, and the change reaches one page late.
       12_000_256,
       // A silent node and a cut link leave each proposer one promise short.
       16_000_043,
