@@ -204,6 +204,20 @@ test('dates the crash of a mostly idle node at the moment when a peer lost its c
   });
 });
 
+test('dates a crash no later than the moment when this tab learned of it', () => {
+  const { clock } = live().at(-1)?.view ?? emptyViewState(null);
+  const recording = new TraceRecording(protocolViews.raft.trace, simulatedRunId);
+  const last = events.at(-1) ?? expect.fail('The simulation produced no events.');
+  const { node: peer, wallMs } = last;
+  recording.add(clock, events);
+  recording.addDown(clock, wallMs + 2_000, new Set([peer]));
+  recording.add(clock, [{ ...last, type: 'peer', node: 'voter', peer, up: false, wallMs: wallMs + 30_000 }]);
+  expect(recording.viewAt(clock, wallMs + 31_000).narration.events.at(-1)).toMatchObject({
+    kind: 'crashed',
+    seenMs: wallMs + 2_000,
+  });
+});
+
 test('does not date a crash by a late joiner, which assumes at first that the node is up', () => {
   const { clock } = live().at(-1)?.view ?? emptyViewState(null);
   const recording = new TraceRecording(protocolViews.raft.trace, simulatedRunId);

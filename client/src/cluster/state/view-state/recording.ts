@@ -50,7 +50,8 @@ export class TraceRecording {
   readonly #nodeWeights = new Map<NodeId, number>();
   /** The cached view states, oldest first. The first is the state at the start of the recording. */
   #checkpoints: ViewCheckpoint[];
-  readonly #gone = new Map<NodeId, RecordedItem>();
+  /** The record of each node that is down, and when this tab learned of the outage. */
+  readonly #gone = new Map<NodeId, { readonly item: RecordedItem; readonly noticedMs: number }>();
   /** When each node last became reachable again. Its next crash cannot be earlier. */
   readonly #returnedMs = new Map<NodeId, number>();
   /** The clock offset of each machine that was used to timestamp the latest items. */
@@ -111,7 +112,7 @@ export class TraceRecording {
           : items,
       )
       .sort((a, b) => a.localMs - b.localMs);
-    for (const node of [...this.#gone.keys()]) this.#addGone(clock, node, 0);
+    for (const [node, { noticedMs }] of [...this.#gone]) this.#addGone(clock, node, noticedMs);
   }
 
   #add(clock: DisplayClock, events: readonly TraceEvent[]): boolean {
@@ -122,12 +123,14 @@ export class TraceRecording {
     const isBuffered = events.some((event) => event.isIdle || indicatesBusyNode(event));
     const expectedDelayMs = isBuffered ? maxTraceDelayMs : 0;
     const isLate = this.#insert(clock, added) > expectedDelayMs + lateMs;
-    const gone = [...this.#gone.keys()];
-    const reporting = gone.filter((node) => events.some((event) => event.node === node));
-    const missed = gone.filter((node) =>
+    const gone = [...this.#gone];
+    const reporting = gone.filter(([node]) => events.some((event) => event.node === node));
+    const missed = gone.filter(([node]) =>
       events.some((event) => event.type === 'peer' && event.peer === node),
     );
-    const moved = [...reporting, ...missed].filter((node) => this.#addGone(clock, node, 0));
+    const moved = [...reporting, ...missed].filter(([node, { noticedMs }]) =>
+      this.#addGone(clock, node, noticedMs),
+    );
     return isLate || reporting.length > 0 || moved.length > 0;
   }
 
@@ -141,7 +144,7 @@ export class TraceRecording {
       // A crash that the node reported itself is already recorded, at its exact time.
       if (this.#gone.has(node) || this.#lastOf(node, this.#items.length)?.type === 'crashed') continue;
       this.#addGone(clock, node, localMs);
-      isLate ||= localMs - (this.#gone.get(node)?.localMs ?? localMs) > lateMs;
+      isLate ||= localMs - (this.#gone.get(node)?.item.localMs ?? localMs) > lateMs;
     }
     for (const node of [...this.#gone.keys()]) {
       if (down.has(node)) continue;
@@ -158,13 +161,14 @@ export class TraceRecording {
    * The crash is dated at the moment when a peer lost its connection to the node, or else at the node's last
    * event. Call it again to revise that time if more of the node's events arrive.
    */
-  #addGone(clock: DisplayClock, node: NodeId, otherwiseMs: number): boolean {
-    const before = this.#gone.get(node);
+  #addGone(clock: DisplayClock, node: NodeId, noticedMs: number): boolean {
+    const before = this.#gone.get(node)?.item;
     // Ignore events of later incarnations, because the room may learn of a restart late.
     const incarnation = before && this.#lastOf(node, this.#items.indexOf(before))?.incarnation;
     const lastMs = this.#lastOf(node, this.#items.length, incarnation)?.localMs;
-    const estimatedMs = this.#missedMs(node, lastMs ?? 0) ?? lastMs ?? otherwiseMs;
-    const localMs = Math.max(estimatedMs, this.#returnedMs.get(node) ?? estimatedMs);
+    // A peer may report the loss long afterwards, for example when it is isolated.
+    const estimatedMs = Math.min(this.#missedMs(node, lastMs ?? 0) ?? lastMs ?? noticedMs, noticedMs);
+    const localMs = Math.max(estimatedMs, lastMs ?? estimatedMs, this.#returnedMs.get(node) ?? estimatedMs);
     if (before !== undefined) {
       if (before.localMs === localMs) return false;
       const index = this.#items.indexOf(before);
@@ -174,9 +178,9 @@ export class TraceRecording {
       }
       this.#checkpoints = this.#checkpoints.filter(({ count }) => count <= Math.max(0, index));
     }
-    const gone: RecordedItem = { localMs, what: { node, isGone: true } };
-    this.#gone.set(node, gone);
-    this.#insert(clock, [gone]);
+    const item: RecordedItem = { localMs, what: { node, isGone: true } };
+    this.#gone.set(node, { item, noticedMs });
+    this.#insert(clock, [item]);
     return true;
   }
 
