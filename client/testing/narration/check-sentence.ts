@@ -126,6 +126,7 @@ const leaderClaims: Claims = {
   'Synchronization: @ sends its history': (parts) =>
     haveRole(parts, 'prospective-leader') && parts.a.detail['phase'] === 'synchronization',
   'Phase #: @ sends Prepare': (parts) => haveRole(parts, 'preparing'),
+  'Phase #: @ sends Accept': (parts) => haveRole(parts, 'proposing'),
   'Phase #: @ prepares a higher ballot than @': ({ a, b }) => a.role === 'preparing' && a.epoch > b.epoch,
   'View change: # replicas? wants? a new primary': ({ real, n }) =>
     n === real.running.filter(({ role }) => role === 'view-change').length ||

@@ -76,6 +76,10 @@ test.each(
       12_000_256,
       // A silent node and a cut link leave each proposer one promise short.
       16_000_043,
+      // An isolated node reports that it has lost a peer that fell silent long ago.
+      21_000_148,
+      // A reopened page has a proposer's summary in phase 2, but not yet its trace.
+      21_000_284,
       463201060,
       57223514,
       17547321,

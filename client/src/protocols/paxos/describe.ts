@@ -81,16 +81,19 @@ function describeBallot(
   const proposal = narration.events.findLast(
     (event) => event.kind === 'proposes' && event.node === proposer && event.epoch === ballot,
   );
-  if (role !== 'proposing' || proposal?.kind !== 'proposes')
+  if (role !== 'proposing')
     return {
       text: preempted
         ? text.preparesHigher(name(proposer), name(preempted))
         : events.prepares(name(proposer)),
       why: text.preparesWhy(acceptors.filter(({ promised }) => promised === ballot).length, of, ballot),
     };
-  const value = quoteUserText(proposal.value);
   const votes = acceptors.filter(({ accepted }) => accepted?.ballot === ballot).length;
+  const why = text.proposesWhy(votes, of, quorum.needed);
+  // Only the proposer's trace has the value, and its summary may arrive first.
+  if (proposal?.kind !== 'proposes') return { text: text.sendsAccept(name(proposer)), why };
+  const value = quoteUserText(proposal.value);
   return proposal.isBound
     ? { text: events.bound(name(proposer), value), why: text.boundWhy(votes, of) }
-    : { text: events.proposes(name(proposer), value), why: text.proposesWhy(votes, of, quorum.needed) };
+    : { text: events.proposes(name(proposer), value), why };
 }

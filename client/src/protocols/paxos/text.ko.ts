@@ -69,6 +69,7 @@ export const paxosBallots: typeof ballotsText.value = {
       `1단계: ${appendKoreanParticle(node, '이/가')} ${older}보다 큰 제안 번호로 준비합니다.`,
     preparesWhy: (promises, of, ballot) =>
       `수락자 ${of}개 중 ${promises}개가 ${formatNumber(ballot)}보다 작은 제안 번호(ballot)는 거절하기로 약속했습니다.`,
+    sendsAccept: (node) => `2단계: ${appendKoreanParticle(node, '이/가')} Accept를 보냅니다.`,
     proposesWhy: (votes, of, needed) =>
       votes < needed
         ? `수락자 ${of}개 중 ${votes}개가 수락(accept)했습니다. 정족수는 ${needed}개입니다.`

@@ -74,6 +74,7 @@ export const ballotsText = defineText('paxosBallots', {
       `Phase 1: ${node} prepares a higher ballot than ${older}.`,
     preparesWhy: (promises: number, of: number, ballot: number) =>
       `${promises} of ${of} acceptors ${pluralize(promises, 'has', 'have')} promised to reject ballots below ${formatNumber(ballot)}.`,
+    sendsAccept: (node: string) => `Phase 2: ${node} sends Accept.`,
     proposesWhy: (votes: number, of: number, needed: number) =>
       votes < needed
         ? `${votes} of ${of} acceptors ${pluralize(votes, 'has', 'have')} accepted it. The quorum is ${needed}.`
