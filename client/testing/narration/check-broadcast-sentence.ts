@@ -111,6 +111,10 @@ function readFacts(parts: Parts) {
   if (latest === undefined) return undefined;
   const sender = real.node(latest.author);
   const missing = real.nodes.filter((node) => node !== sender && !latest.holders.includes(node));
+  // A restarted gossip node needs the message again, and a page may lack the end of its earlier trace.
+  const forgetful = parts.nodes.filter(
+    (node) => real.protocol === 'gossip' && node !== sender && hasForgotten(real, node, parts.value),
+  );
   return {
     ...parts,
     ...latest,
@@ -124,7 +128,9 @@ function readFacts(parts: Parts) {
       [undefined, 'asleep'].some((unnoticed) =>
         listsGroups(parts, [
           ...before,
-          missing.filter(({ isUp, absence }) => isUp || (unnoticed && absence === unnoticed)),
+          [...new Set([...missing, ...forgetful])].filter(
+            ({ isUp, absence }) => isUp || (unnoticed && absence === unnoticed),
+          ),
         ]),
       ),
   };

@@ -80,6 +80,8 @@ test.each(
       21_000_148,
       // A reopened page has a proposer's summary in phase 2, but not yet its trace.
       21_000_284,
+      // A page has slept through a delivery by a node that has since restarted.
+      21_000_327,
       463201060,
       57223514,
       17547321,
