@@ -82,6 +82,8 @@ test.each(
       21_000_284,
       // A page has slept through a delivery by a node that has since restarted.
       21_000_327,
+      // A reopened page has a message in the inbox of a node whose crash it has not seen.
+      21_000_415,
       463201060,
       57223514,
       17547321,

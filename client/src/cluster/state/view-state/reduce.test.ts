@@ -129,6 +129,20 @@ describe('applyEventsToViewState', () => {
     expect(view.nodes.get('b')?.nodeState).toBe('crashed');
   });
 
+  it.each(['before', 'after'])(
+    'empties the inbox of an incarnation that is reported %s its successor',
+    (order) => {
+      const earlier = [
+        event('b', keyframe(1)),
+        event('b', { type: 'arrived', message: 'm', from: 'a', info, dueAtMs: 40 }),
+      ];
+      const later = [event('b', keyframe(1), { incarnation: 2 })];
+      const batches = order === 'before' ? [earlier, later] : [later, earlier];
+      const view = batches.reduce((before, batch) => feed(before, batch), emptyViewState('r1'));
+      expect(getInboxMessages(view, 'b')).toEqual([]);
+    },
+  );
+
   it('keeps a node crashed when a late event from an earlier incarnation arrives', () => {
     const later = { incarnation: 2 };
     const crashed = event('a', { type: 'crashed', why: 'closed' }, later);

@@ -115,6 +115,8 @@ class ViewStateDraft {
     this.#takeSpeed(event, localMs);
     const atMs = localToClusterTime(this.#state.clock, localMs);
     this.#tracedUntilMs.set(event.node, Math.max(atMs, this.#tracedUntilMs.get(event.node) ?? atMs));
+    // An inbox belongs to one incarnation, whose crash this page may not have seen.
+    if (event.incarnation > this.#getIncarnation(event)) this.#flights.inboxLost(event.node, atMs);
     const isMessage = this.#takeMessage(
       event,
       atMs,
@@ -188,7 +190,8 @@ class ViewStateDraft {
         this.#flights.held(event, atMs, seenMs);
         return true;
       case 'arrived':
-        this.#flights.arrived(event, atMs, atMs + event.dueAtMs - event.atMs, seenMs);
+        if (event.incarnation >= this.#getIncarnation(event))
+          this.#flights.arrived(event, atMs, atMs + event.dueAtMs - event.atMs, seenMs);
         return true;
       case 'delivered':
         this.#flights.delivered(event, atMs, seenMs);
@@ -327,6 +330,11 @@ class ViewStateDraft {
 
   #node(id: NodeId): NodeView | undefined {
     return (this.#nodes ?? this.#state.nodes).get(id);
+  }
+
+  /** Returns the latest known incarnation of an event's node, or the event's own if the node is new. */
+  #getIncarnation({ node, incarnation }: NodeIncarnation): number {
+    return this.#node(node)?.incarnation ?? incarnation;
   }
 
   /** Updates a node's view, ignoring late events from an earlier incarnation. */
