@@ -30,6 +30,8 @@ export class Ledger {
   readonly #commits: Commit[] = [];
   /** The nodes that have left without handing over, or that a group has continued without. */
   readonly #departed = new Set<string>();
+  /** For each run, whether half of its voters had left before it started. A page that missed their goodbyes can start one. */
+  readonly #neverHadQuorum = new Map<string, boolean>();
   /** The latest campaign of each server whose removal is committed, by run and node. It is 0 if there was none. */
   readonly #removed = new Map<string, number>();
   /** The removed servers whose page was open while no online page knew of the removal, and has not learned of it since. */
@@ -110,9 +112,17 @@ export class Ledger {
       this.#followNotices(tab);
       const before = this.#runs.get(tab);
       if (run !== null) this.#runs.set(tab, { id: run.id, serial });
+      if (run !== null && !this.#neverHadQuorum.has(run.id)) {
+        const absent = run.voters.filter((node) => table.room.findOwner(node) === undefined);
+        this.#neverHadQuorum.set(run.id, 2 * absent.length >= run.voters.length);
+      }
       const previous = document?.runs.at(-2);
       const isReplaced = previous?.protocol === 'raft' && previous.id === before?.id && run?.turnover;
-      if (isReplaced && !previous.servers.some((node) => this.#departed.has(node)))
+      if (
+        isReplaced &&
+        !previous.servers.some((node) => this.#departed.has(node)) &&
+        !this.#neverHadQuorum.get(previous.id)
+      )
         table.fail(`an arrival or a hand-over has erased the log of ${previous.id}`);
       this.#checkRemovedServer(tab, offline);
       if (document?.groupWork?.assignment?.activity.kind !== 'lab' || document.group === undefined) continue;
