@@ -32,6 +32,11 @@ test.each(listSeeds([25, 26, 27, 41], 4))(
   },
 );
 
+test('a member returns after a restarted server has refused it under a hostile signer’s old policy', async () => {
+  const { violation, transcript } = await fuzzSigners({ seed: 23_000_012, steps: 40 });
+  expect(violation, transcript.join('\n')).toBeNull();
+});
+
 // With the first seed, a locked phone's record still lists a link to the student who returns.
 test.each([155_036_680, ...listSeeds([20, 40], 4)])(
   'students with seed %d keep their seats however they return',

@@ -49,7 +49,7 @@ export class SimulatedSignalingServer {
   /** The connected members, in join order. */
   #connections = new Map<NodeId, VirtualServerConnection>();
   #isUp = true;
-  /** Members that have not yet reconnected since the server restarted. */
+  /** Members that have not yet reconnected since the server restarted or refused them. */
   #returning = new Map<NodeId, VirtualServerConnection>();
   #mutator: MemberListMutator | null = null;
   #policy: RoomPolicy | null = null;
@@ -118,7 +118,7 @@ export class SimulatedSignalingServer {
     if (before !== null && haveSameRules(policy, before)) return;
     for (const connection of this.#connections.values()) {
       this.#deliver(() => connection.onPolicy(policy));
-      if (isTicketRevoked(policy, connection.credentials.ticket)) this.leave(connection, false);
+      if (isTicketRevoked(policy, connection.credentials.ticket)) this.#refuse(connection);
     }
   }
 
@@ -127,7 +127,7 @@ export class SimulatedSignalingServer {
     const { credentials } = connection;
     this.presentPolicy(credentials.policy, connection);
     const policy = this.#policy;
-    if (policy !== null && isTicketRevoked(policy, credentials.ticket)) return this.leave(connection, false);
+    if (policy !== null && isTicketRevoked(policy, credentials.ticket)) return this.#refuse(connection);
     this.#connections.set(connection.member.nodeId, connection);
     this.#returning.delete(connection.member.nodeId);
     this.#deliver(() => connection.onState(this.#isUp ? 'online' : 'offline'));
@@ -174,11 +174,23 @@ export class SimulatedSignalingServer {
     // Some members may still be reconnecting after the previous restart.
     this.#returning = new Map([...this.#returning, ...this.#connections]);
     this.#connections = new Map();
-    for (const [node, connection] of this.#returning)
-      this.#clock.after(maxReconnectDelayMs * this.#random(), () => {
-        if (connection.isOpen() && this.#returning.get(node) === connection && !this.#connections.has(node))
-          this.join(connection);
-      });
+    for (const connection of this.#returning.values())
+      this.#rejoinAfter(maxReconnectDelayMs * this.#random(), connection);
+  }
+
+  /** Disconnects a page whose ticket is revoked. Like a real page it keeps trying, because the policy may be outdated. */
+  #refuse(connection: VirtualServerConnection): void {
+    this.leave(connection, false);
+    this.#returning.set(connection.member.nodeId, connection);
+    this.#rejoinAfter(maxReconnectDelayMs, connection);
+  }
+
+  #rejoinAfter(ms: number, connection: VirtualServerConnection): void {
+    const node = connection.member.nodeId;
+    this.#clock.after(ms, () => {
+      if (connection.isOpen() && this.#returning.get(node) === connection && !this.#connections.has(node))
+        this.join(connection);
+    });
   }
 
   #broadcastMembers(): void {
