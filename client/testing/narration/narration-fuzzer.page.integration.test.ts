@@ -84,6 +84,8 @@ test.each(
       21_000_327,
       // A reopened page has a message in the inbox of a node whose crash it has not seen.
       21_000_415,
+      // A page wakes up to a forwarded summary of a node that has restarted and fallen asleep meanwhile.
+      22_000_899,
       463201060,
       57223514,
       17547321,
