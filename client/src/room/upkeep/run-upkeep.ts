@@ -4,8 +4,8 @@ import { QuorateError } from '../../api/error.js';
 import { findVoterSetWithoutMajority, isLinkCut } from '../../api/majorities.js';
 import { findGroupOf } from '../../api/seating.js';
 import {
-  findCurrentState,
   findLeader,
+  getObservedStatus,
   getRunMembership,
   listSummaries,
   type NodeTable,
@@ -260,13 +260,9 @@ export class RunUpkeep {
     const room = this.#room;
     const { run, seen, membership, people } = plan;
     const { voters, incoming, learners } = membership;
-    const leader = findLeader(seen);
-    const state = findCurrentState(seen, leader ?? '');
-    // A leader that has missed a membership change is deposed, and its commit index may precede a removal.
-    if (leader === null || state === undefined || !areSameNodes(state.voters ?? [], voters)) return;
-    const { epoch, commitIndex: index } = state;
+    const { leader, epoch, commitIndex: index } = getObservedStatus(seen, null, membership);
     // The leader completes joint consensus by itself, and a removed leader then transfers its leadership.
-    if (incoming.length > 0 || !voters.includes(leader)) return;
+    if (leader === null || incoming.length > 0 || !voters.includes(leader)) return;
     if (findVoterSetWithoutMajority(membership, (node) => room.isUp(node)) !== null) return;
     if (this.#request?.isDone) return this.#retire(plan, this.#request.voters);
     const pending =

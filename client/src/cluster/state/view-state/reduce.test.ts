@@ -129,19 +129,13 @@ describe('applyEventsToViewState', () => {
     expect(view.nodes.get('b')?.nodeState).toBe('crashed');
   });
 
-  it.each(['before', 'after'])(
-    'empties the inbox of an incarnation that is reported %s its successor',
-    (order) => {
-      const earlier = [
-        event('b', keyframe(1)),
-        event('b', { type: 'arrived', message: 'm', from: 'a', info, dueAtMs: 40 }),
-      ];
-      const later = [event('b', keyframe(1), { incarnation: 2 })];
-      const batches = order === 'before' ? [earlier, later] : [later, earlier];
-      const view = batches.reduce((before, batch) => feed(before, batch), emptyViewState('r1'));
-      expect(getInboxMessages(view, 'b')).toEqual([]);
-    },
-  );
+  it('shows only the latest incarnation’s inbox, although the trace lacks the crash and the start', () => {
+    const arrive = (message: string, incarnation: number): TraceEvent =>
+      event('b', { type: 'arrived', message, from: 'a', info, dueAtMs: 40 }, { incarnation });
+    const arrivals = [arrive('lost', 1), arrive('m1', 2), arrive('late', 1), arrive('m2', 2)];
+    const view = feed(emptyViewState('r1'), [event('b', keyframe(1)), ...arrivals]);
+    expect(getInboxMessages(view, 'b').map(({ id }) => id)).toEqual(['m1', 'm2']);
+  });
 
   it('keeps a node crashed when a late event from an earlier incarnation arrives', () => {
     const later = { incarnation: 2 };

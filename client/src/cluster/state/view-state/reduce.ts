@@ -124,7 +124,8 @@ class ViewStateDraft {
     );
     const before = this.#state.narration;
     const known = before.nodeTable.get(event.node);
-    if (isMessage && (known === undefined || known.hasReported)) return;
+    if (isMessage && (known === undefined || (known.hasReported && event.incarnation <= known.incarnation)))
+      return;
     // The room may have reported the crash before the trace did.
     const wasDown = event.type === 'crashed' && this.#node(event.node)?.nodeState === 'crashed';
     const narration = applyTraceEvent(this.#rules, before, event, { atMs, seenMs: localMs });

@@ -182,7 +182,7 @@ export class NodeMonitor {
     // Another tab may serve the trace of a locked phone long before this tab's link to it fails.
     const isUnlinked =
       (tab.link === 'connecting' || tab.link === 'backoff') &&
-      (known?.summary ? trace.isSummaryOverdue(node, this.#backlogUntilMs) : known?.traced != null);
+      (known?.summary ? trace.isSummaryOverdue(node) : known?.traced != null);
     if (isTabResponding(tab) && !isUnlinked) {
       // A voter stops only when its run ends, of which this page has yet to learn.
       const hasStopped = known?.ending?.kind === 'stopped' && !this.#run?.retired.includes(node);

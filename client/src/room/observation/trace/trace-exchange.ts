@@ -296,12 +296,12 @@ export class TraceExchange {
     if (error !== null) this.#refuse(from, error);
   }
 
-  /** Returns true if a node has sent summaries before, but has missed its periodic one, or none has arrived since `sinceMs`. */
-  isSummaryOverdue(node: NodeId, sinceMs = Number.NEGATIVE_INFINITY): boolean {
+  /** Returns true if a node has sent summaries before, but has missed its periodic one. */
+  isSummaryOverdue(node: NodeId): boolean {
     const { scheduler, reachability } = this.#context;
     const now = scheduler.now();
     const overdueMs = summaryOverdueMs * (reachability.isLargeRoom ? reachability.slowdown : 1);
-    return (this.#received.get(node)?.atMs ?? now) < Math.max(now - overdueMs, sinceMs);
+    return now - (this.#received.get(node)?.atMs ?? now) > overdueMs;
   }
 
   /** Broadcasts this node's summary again, for tabs that may have missed it, unless it is obsolete. */
