@@ -30,7 +30,7 @@ export class Ledger {
   readonly #commits: Commit[] = [];
   /** The nodes that have left without handing over, or that a group has continued without. */
   readonly #departed = new Set<string>();
-  /** For each run, whether half of its voters had left before it started. A page that missed their goodbyes can start one. */
+  /** For each run, whether half of its voters had left before it started, and it has had no leader since. */
   readonly #neverHadQuorum = new Map<string, boolean>();
   /** The latest campaign of each server whose removal is committed, by run and node. It is 0 if there was none. */
   readonly #removed = new Map<string, number>();
@@ -116,6 +116,7 @@ export class Ledger {
         const absent = run.voters.filter((node) => table.room.findOwner(node) === undefined);
         this.#neverHadQuorum.set(run.id, 2 * absent.length >= run.voters.length);
       }
+      if (run !== null && tab.quorate.status().leader !== null) this.#neverHadQuorum.set(run.id, false);
       const previous = document?.runs.at(-2);
       const isReplaced = previous?.protocol === 'raft' && previous.id === before?.id && run?.turnover;
       if (

@@ -146,6 +146,11 @@ describe('the leader', () => {
     expect(findLeader(reduce(follows('a', 'a', 1), follows('c', 'b', 2)))).toBeNull();
   });
 
+  test('is not a deposed leader whose successor is known only from the log of a restarted node', () => {
+    const restarted = summary('c', { epoch: 3, lastIndex: 1, logEpochs: [[1, 3]] });
+    expect(findLeader(reduce(follows('a', 'a', 1), restarted))).toBeNull();
+  });
+
   test('is not replaced by a later epoch without a leader, nor by a claim that no other node shares', () => {
     const led = [follows('a', 'a', 1), follows('b', 'a', 1)];
     expect(findLeader(reduce(...led, follows('c', null, 5), follows('d', null, 5)))).toBe('a');

@@ -31,7 +31,7 @@ type Facts = {
   readonly lateSinceMs: number;
   /** The newest state in the trace. */
   readonly traced: Report | null;
-  /** The highest epoch in which the node has reported any leader, or -1. */
+  /** The highest epoch in which the node has reported any leader or a log entry, or -1. */
   readonly ledEpoch: Epoch;
   /** Whether the node has sent anything since this page last woke up or lost contact with it. */
   readonly hasReported: boolean;
@@ -195,11 +195,13 @@ function withIncarnation(facts: Facts, { incarnation, instance }: TraceEvent): F
   return firstIncarnation === facts.firstIncarnation ? facts : { ...facts, firstIncarnation };
 }
 
-function withReport(facts: Facts, { seq, observation: { epoch, leader, votesNeeded } }: Report): Facts {
+function withReport(facts: Facts, { seq, observation }: Report): Facts {
+  const { epoch, leader, votesNeeded, logEpochs } = observation;
   // A node that has been removed from a run can be added again without a restart.
   const ending = facts.ending?.kind === 'stopped' && seq > facts.ending.seq ? null : facts.ending;
-  const isLed = leader !== null && votesNeeded === undefined;
-  return { ...facts, ending, ledEpoch: isLed ? Math.max(epoch, facts.ledEpoch) : facts.ledEpoch };
+  // A restarted node knows of no leader, but only a leader can have written its last entry.
+  const led = leader !== null && votesNeeded === undefined ? epoch : (logEpochs.at(-1)?.[1] ?? -1);
+  return { ...facts, ending, ledEpoch: Math.max(led, facts.ledEpoch) };
 }
 
 /** Returns whether a report exists, and has a higher incarnation and sequence number than another. */
