@@ -180,14 +180,15 @@ export class NodeMonitor {
       return isRestarting ? 'unconfirmed' : 'crashed';
     }
     // Another tab may serve the trace of a locked phone long before this tab's link to it fails.
-    const isUnlinked =
-      (tab.link === 'connecting' || tab.link === 'backoff') &&
-      (known?.summary ? trace.isSummaryOverdue(node) : known?.traced != null);
+    const isLinking = tab.link === 'connecting' || tab.link === 'backoff';
+    const isUnlinked = isLinking && (known?.summary ? trace.isSummaryOverdue(node) : known?.traced != null);
     if (isTabResponding(tab) && !isUnlinked) {
       // A voter stops only when its run ends, of which this page has yet to learn.
       const hasStopped = known?.ending?.kind === 'stopped' && !this.#run?.retired.includes(node);
       const isBuffered =
-        nowMs < this.#backlogUntilMs || (this.#unconfirmed.has(node) && reachability.responds(node));
+        nowMs < this.#backlogUntilMs ||
+        (this.#unconfirmed.has(node) && reachability.responds(node)) ||
+        (isLinking && trace.isSummaryOlder(node, this.#backlogUntilMs));
       return hasStopped || (isBuffered && node !== self) ? 'unconfirmed' : 'responding';
     }
     const limitMs = maxWaitMs[reachability.server === 'online' ? 'presence' : 'report'];

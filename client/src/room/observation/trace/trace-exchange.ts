@@ -299,9 +299,13 @@ export class TraceExchange {
   /** Returns true if a node has sent summaries before, but has missed its periodic one. */
   isSummaryOverdue(node: NodeId): boolean {
     const { scheduler, reachability } = this.#context;
-    const now = scheduler.now();
     const overdueMs = summaryOverdueMs * (reachability.isLargeRoom ? reachability.slowdown : 1);
-    return now - (this.#received.get(node)?.atMs ?? now) > overdueMs;
+    return this.isSummaryOlder(node, scheduler.now() - overdueMs);
+  }
+
+  /** Returns true if a node's latest summary arrived before `ms` on the scheduler's clock. */
+  isSummaryOlder(node: NodeId, ms: number): boolean {
+    return (this.#received.get(node)?.atMs ?? ms) < ms;
   }
 
   /** Broadcasts this node's summary again, for tabs that may have missed it, unless it is obsolete. */
