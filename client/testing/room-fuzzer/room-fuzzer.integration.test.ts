@@ -32,8 +32,11 @@ test.each(listSeeds([25, 26, 27, 41], 4))(
   },
 );
 
-test('a member returns after a restarted server has refused it under a hostile signer’s old policy', async () => {
-  const { violation, transcript } = await fuzzSigners({ seed: 23_000_012, steps: 40 });
+test.each([
+  { seed: 23_000_012, attack: 'makes a restarted server refuse a member' },
+  { seed: 30_000_117, attack: 'records another co-host as replaced by an unknown key' },
+])('a room recovers from a hostile signer who $attack', async ({ seed }) => {
+  const { violation, transcript } = await fuzzSigners({ seed, steps: 40 });
   expect(violation, transcript.join('\n')).toBeNull();
 });
 

@@ -12,7 +12,7 @@ import { isListExtensible, type RoomDocumentVersion } from '../document/signed.j
 import { findSpare, listSpares } from '../document/spares.js';
 import { checkDocumentChangePermission, mayChangeCoHostList } from './change-rules.js';
 import type { ChangeContext, ChangedFields, ChangeOf, DocumentChange, Reducers } from './changes.js';
-import { createPermissionDeniedError, listSigners } from './permissions.js';
+import { createPermissionDeniedError } from './permissions.js';
 
 const { maxMembers, maxCoHosts, maxFormerCoHosts } = signalingLimits;
 
@@ -139,7 +139,7 @@ function dismiss(
     names: document.names.filter(isKnown),
     spares: spares.filter(({ node, holder }) => findSpare(document, node)?.holder === holder),
     // A genuine replacement revokes the key at once, unless it is a signer's.
-    replaced: replaced.filter(({ node }) => [...removed, ...listSigners(version)].includes(node)),
+    replaced: replaced.filter(({ node }) => [...removed, host, ...coHosts, ...dismissed].includes(node)),
     runs: pruneRuns(document.runs),
     // The server must receive the new policy.
     signalingEnabled: true,
