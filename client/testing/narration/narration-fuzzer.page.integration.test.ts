@@ -86,6 +86,8 @@ test.each(
       21_000_415,
       // A page wakes up to a forwarded summary of a node that has restarted and fallen asleep meanwhile.
       22_000_899,
+      // A page has only the summaries of a prospective leader that is stuck in synchronization.
+      28_000_165,
       463201060,
       57223514,
       17547321,

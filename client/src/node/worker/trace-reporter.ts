@@ -228,7 +228,11 @@ function significantFields({
   // An overwrite can leave the log's length unchanged.
   const log = [lastIndex, observation.logEpochs.at(-1), observation.accepted];
   const fields = [role, epoch, leader, log, commitIndex, appliedIndex, voters, incoming, learners];
-  const details = [hasPendingRequest(observation), observation.detail['suspects']];
+  const details = [
+    hasPendingRequest(observation),
+    observation.detail['suspects'],
+    observation.detail['phase'],
+  ];
   return [run, applied, decided, tally, timeoutScale, ...details, ...fields];
 }
 
