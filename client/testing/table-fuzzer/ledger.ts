@@ -32,6 +32,8 @@ export class Ledger {
   readonly #departed = new Set<string>();
   /** For each run, whether half of its voters had left before it started, and it has had no leader since. */
   readonly #neverHadQuorum = new Map<string, boolean>();
+  /** The runs that someone has chosen to replace. A page that has missed that choice may still show one. */
+  readonly #discarded = new Set<string>();
   /** The latest campaign of each server whose removal is committed, by run and node. It is 0 if there was none. */
   readonly #removed = new Map<string, number>();
   /** The removed servers whose page was open while no online page knew of the removal, and has not learned of it since. */
@@ -112,19 +114,7 @@ export class Ledger {
       this.#followNotices(tab);
       const before = this.#runs.get(tab);
       if (run !== null) this.#runs.set(tab, { id: run.id, serial });
-      if (run !== null && !this.#neverHadQuorum.has(run.id)) {
-        const absent = run.voters.filter((node) => table.room.findOwner(node) === undefined);
-        this.#neverHadQuorum.set(run.id, 2 * absent.length >= run.voters.length);
-      }
-      if (run !== null && tab.quorate.status().leader !== null) this.#neverHadQuorum.set(run.id, false);
-      const previous = document?.runs.at(-2);
-      const isReplaced = previous?.protocol === 'raft' && previous.id === before?.id && run?.turnover;
-      if (
-        isReplaced &&
-        !previous.servers.some((node) => this.#departed.has(node)) &&
-        !this.#neverHadQuorum.get(previous.id)
-      )
-        table.fail(`an arrival or a hand-over has erased the log of ${previous.id}`);
+      this.#checkLogIsKept(tab, before?.id);
       this.#checkRemovedServer(tab, offline);
       if (document?.groupWork?.assignment?.activity.kind !== 'lab' || document.group === undefined) continue;
       const { round = 1, solved = [] } = document.group.lab ?? {};
@@ -133,6 +123,26 @@ export class Ledger {
       this.#rounds.set(page, round);
       for (const each of solved) this.#solved.add(each);
     }
+  }
+
+  /** Checks that no arrival or hand-over has replaced the Raft run that a page showed in the last turn. */
+  #checkLogIsKept({ room: { document, run }, quorate }: VirtualTab, shown: string | undefined): void {
+    const table = this.#table;
+    if (run === null) return;
+    if (quorate.status().leader !== null) this.#neverHadQuorum.set(run.id, false);
+    else if (!this.#neverHadQuorum.has(run.id)) {
+      const absent = run.voters.filter((node) => table.room.findOwner(node) === undefined);
+      this.#neverHadQuorum.set(run.id, 2 * absent.length >= run.voters.length);
+    }
+    const previous = document?.runs.at(-2);
+    if (previous?.protocol !== 'raft') return;
+    if (run.turnover === undefined) this.#discarded.add(previous.id);
+    const isExcused =
+      this.#discarded.has(previous.id) ||
+      this.#neverHadQuorum.get(previous.id) ||
+      previous.servers.some((node) => this.#departed.has(node));
+    if (previous.id === shown && !isExcused)
+      table.fail(`an arrival or a hand-over has erased the log of ${previous.id}`);
   }
 
   /**
