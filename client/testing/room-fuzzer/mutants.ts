@@ -434,7 +434,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'room/state/changes/admission-changes',
-        find: '[...removed, ...listSigners(version)].includes(node)',
+        find: '[...removed, host, ...coHosts, ...dismissed].includes(node)',
         replace: 'true',
       },
     ],
