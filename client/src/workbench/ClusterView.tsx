@@ -30,6 +30,11 @@ export function ClusterView({ sentence, actions = <ActionBar />, onSelect }: Pro
   const { selection, viewStore } = useStores();
   const isLarge = useIsLarge();
   const isInspecting = selection.inspected.value !== null;
+  const suggestion = (
+    <div class="cluster-suggestion">
+      <Slot name="suggestion" />
+    </div>
+  );
   return (
     <main class="cluster-view">
       <header>
@@ -40,8 +45,14 @@ export function ClusterView({ sentence, actions = <ActionBar />, onSelect }: Pro
         {sentence === undefined && <Slot name="headlineControls" />}
       </header>
       <ClusterScene onSelect={onSelect ?? ((subject, anchor) => selection.openMenu(subject, anchor))}>
-        {!isLarge ? undefined : isInspecting ? <Inspector /> : <Panels />}
+        {isLarge ? (
+          <div class="cluster-side">
+            {suggestion}
+            {isInspecting ? <Inspector /> : <Panels />}
+          </div>
+        ) : undefined}
       </ClusterScene>
+      {!isLarge && suggestion}
       {!isLarge && isInspecting && <Inspector />}
       {(isLarge || viewStore.isFinished) && <Timeline />}
       <footer>

@@ -53,6 +53,8 @@ type SlotProps = {
 
   /** Controls beside the sentence of the cluster screen. */
   headlineControls: NoProps;
+  /** What to try next: above the action bar on a phone, and above the logs on a laptop. */
+  suggestion: NoProps;
   /** Extra buttons in the action bar while an earlier time is shown. */
   pastActions: NoProps;
   /** Replaces the content of the dialog in which the user types a command. */
