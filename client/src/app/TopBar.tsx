@@ -1,5 +1,6 @@
 import { getInvitation } from '../classroom/lobby/invite/invite.js';
 import { openMembersDialog } from '../classroom/lobby/members/MembersDialog.js';
+import { openNetworkDialog } from '../classroom/lobby/settings/SettingsDialog.js';
 import { lobbyText } from '../classroom/lobby/text.js';
 import { RejectedUpdatesBadge } from '../classroom/notices/RejectedUpdates.js';
 import { canControl, getRunId, isRunActive, requireControl } from '../cluster/cluster.js';
@@ -83,6 +84,8 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
         <hr />
         <ActionButton action={showsRun ? showLobby : invite} />
         <ActionButton action={openMembersDialog} />
+        {/* A group has no lobby, whose settings lead to the host key. */}
+        {getCurrentGroup(room) !== null && <ActionButton action={openNetworkDialog} />}
         {isCrowded && otherPage}
         {connection === null && <EditorLink />}
         <hr />

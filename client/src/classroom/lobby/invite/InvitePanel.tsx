@@ -15,7 +15,7 @@ import {
   useStores,
 } from '../../../workbench/stores/index.js';
 import { canManageRoom, getRoomInfo, isStudyGroup, requireRoom } from '../../../workbench/stores/room.js';
-import { lobbyText, roomControlText, signalingText } from '../text.js';
+import { lobbyText, signalingText } from '../text.js';
 import { mayShowCertificateWarning, useInvite } from './invite.js';
 import '../../../ui/styles/select.css';
 import './invite.css';
@@ -136,7 +136,6 @@ export function RoomCodeDialog() {
             <CopyLink link={invite.link} />
           </div>
         )}
-        <HostKey />
       </div>
     </div>
   );
@@ -152,34 +151,6 @@ function ServerStatusLine() {
   if (info?.signalingEnabled === false) return <p class="hint">{signalingText.value.waits}</p>;
   if (info?.server === 'online') return null;
   return <p class="hint">{info?.server === 'offline' ? text.serverOffline : text.serverConnecting}</p>;
-}
-
-/**
- * Shows the key that identifies the room's host, so that users can check that all screens show the same one.
- * A hint explains why this tab trusts the key.
- */
-export function HostKey() {
-  const room = useRoom();
-  const text = roomControlText.value;
-  const info = getRoomInfo(room);
-  if (info === null || info.hostKey === null || info.trust === null) return null;
-  return (
-    <div class={`host-key ${info.trust}`}>
-      <p>
-        <span class="muted">
-          {info.trust === 'first-use' && <span aria-hidden="true">△ </span>}
-          {text.hostKey}
-        </span>{' '}
-        <span class="mono">{inGroups(info.hostKey)}</span>
-      </p>
-      <p class="hint">{text.trust[info.trust]}</p>
-    </div>
-  );
-}
-
-/** Splits a key into groups of four characters for reading aloud. */
-function inGroups(key: string): string {
-  return key.match(/.{1,4}/g)?.join(' ') ?? key;
 }
 
 /** Returns this tab's id if it has started a cluster under the placeholder name, which its user has not chosen. */

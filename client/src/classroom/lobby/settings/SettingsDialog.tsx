@@ -14,7 +14,7 @@ import { chosenSpeed } from '../../../workbench/setup/speed.js';
 import { useRoom, useStores } from '../../../workbench/stores/index.js';
 import { canManageRoom, getRoomInfo, isHost, requireRoom } from '../../../workbench/stores/room.js';
 import { addSpares } from '../add-spares.js';
-import { HostKey, toggleSignaling } from '../invite/InvitePanel.js';
+import { toggleSignaling } from '../invite/InvitePanel.js';
 import { LeaveButton } from '../Lobby.js';
 import { getLobbyText } from '../lobby-text.js';
 import { lobbyText, roomControlText, roomSettingsText } from '../text.js';
@@ -108,7 +108,35 @@ export function NetworkDialog() {
   );
 }
 
-const openNetworkDialog: Action = {
+/**
+ * Shows the key that identifies the room's host, so that users can check that all screens show the same one.
+ * A hint explains why this tab trusts the key.
+ */
+function HostKey() {
+  const room = useRoom();
+  const text = roomControlText.value;
+  const info = getRoomInfo(room);
+  if (info === null || info.hostKey === null || info.trust === null) return null;
+  return (
+    <div class="host-key">
+      <p>
+        <span class="muted">
+          {info.trust === 'first-use' && <span aria-hidden="true">△ </span>}
+          {text.hostKey}
+        </span>{' '}
+        <span class="mono">{inGroups(info.hostKey)}</span>
+      </p>
+      <p class="hint">{text.trust[info.trust]}</p>
+    </div>
+  );
+}
+
+/** Splits a key into groups of four characters for reading aloud. */
+function inGroups(key: string): string {
+  return key.match(/.{1,4}/g)?.join(' ') ?? key;
+}
+
+export const openNetworkDialog: Action = {
   label: () => `${roomSettingsText.value.network}…`,
   perform: ({ navigation }) => navigation.toggleOverlay('network'),
 };
