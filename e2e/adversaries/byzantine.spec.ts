@@ -128,7 +128,7 @@ test('correct nodes still agree when the PBFT primary equivocates, and obtain ev
   for (const tab of tabs) {
     await expect(tab.page.locator('tr[data-look]')).not.toHaveCount(0);
     await expect(getByzantineNodes(tab.page)).toHaveCount(0);
-    expect(await tab.page.locator('body').innerText()).not.toContain('Equivocate');
+    expect(await tab.page.locator('body').innerText()).not.toContain('Lie (equivocate)');
   }
 
   // The Byzantine tab and the host both remember the secret across a reload.

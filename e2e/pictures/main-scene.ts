@@ -129,7 +129,7 @@ async function playScene(browser: Browser, url: string): Promise<Frame[]> {
   const bar = getActionBar(tabOf(backup));
   await recorder.addFrame(1_000);
   await recorder.press(bar.locator('summary', { hasText: 'Byzantine' }));
-  await recorder.press(getButton(bar, /^Equivocate/));
+  await recorder.press(getButton(bar, /^Lie/));
   await recorder.recordUntil((page) =>
     expect(getNodeRows(page).filter({ hasText: 'Byzantine' })).toHaveCount(1),
   );

@@ -77,10 +77,8 @@ test('PBFT replaces a primary whose tab closes while a student’s node is Byzan
   const correct = tabs.filter((tab) => tab !== primary && tab !== student);
   const [byzantineNode, { epoch }] = [await student.id(), await primary.status()];
   await student.page.locator('summary', { hasText: 'Byzantine' }).click();
-  await student.page.getByRole('button', { name: /^Equivocate/ }).click();
-  await expect(
-    student.page.getByRole('heading', { name: /^You (stay silent|equivocate|forge)/ }),
-  ).toBeVisible();
+  await student.page.getByRole('button', { name: /^Lie/ }).click();
+  await expect(student.page.getByRole('heading', { name: /^You (stay silent|lie|forge)/ })).toBeVisible();
   await primary.close();
 
   await put(room.host, 'bulgogi');

@@ -61,7 +61,7 @@ async function exploreAlone(page: Page, url: string): Promise<void> {
   );
   await commit(page, 'tea', 'Kofi');
   await switchToPbft(page);
-  await chooseBehaviour(page, 'Equivocate');
+  await chooseBehaviour(page, 'Lie');
   await expect(getByzantineNodes(page)).toHaveCount(1);
 }
 
@@ -132,7 +132,7 @@ test('a lone visitor can do the same in Firefox @full', async ({ server }) => {
     await page.evaluate(() => window.quorate.groups.restart({ protocol: 'pbft' }));
     await page.waitForSelector(row('Iris', 'backup'));
     await click('Byzantine');
-    await click('Equivocate');
+    await click('Lie');
     await page.waitForSelector(row('Ada', 'Byzantine'));
   } finally {
     await browser.close();

@@ -95,7 +95,7 @@ async function playScene(
   await expectPage(returned, { self, run: pbftRun, isVoter: true });
   await getActionBar(friend).getByRole('button', { name: 'tea' }).click();
   await expectPage(returned, { run: pbftRun, ownRow: expect.stringContaining('tea') });
-  await chooseBehaviour(friend, 'Equivocate');
+  await chooseBehaviour(friend, 'Lie');
   await expect(getByzantineNodes(friend)).toHaveCount(1, patiently);
 }
 

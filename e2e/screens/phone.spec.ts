@@ -67,7 +67,7 @@ test('a phone shows the behaviour that the host has assigned only once it is rev
   );
   await page.waitForFunction(() => window.dev.room.info.value?.byzantineNodes.length === 1);
   const marked = getActionBar(page).locator('[aria-pressed=true], [aria-disabled=true]');
-  await chooseBehaviour(page, 'Equivocate');
+  await chooseBehaviour(page, 'Lie');
   await expect(page.getByText('not available right now')).toBeVisible();
   await expect(marked).toHaveCount(0);
   await expect(getByzantineNodes(page)).toHaveCount(0);
@@ -142,8 +142,8 @@ test('the sentence about a Byzantine replica fits in both languages, even with l
   await startPbft(page, 'backup');
   const submit = (word: string) => page.evaluate((text) => window.quorate.broadcast(text), word.repeat(8));
   await submit('불고기 피자');
-  await chooseBehaviour(page, 'Equivocate');
-  await expect(getHeadline(page)).toContainText(/^You (stay silent|equivocate)/);
+  await chooseBehaviour(page, 'Lie');
+  await expect(getHeadline(page)).toContainText(/^You (stay silent|lie)/);
   await submit('김치 볶음밥');
   const box = page.locator('.headline-text');
   for (const words of ['You sent a vote for', '표를 보냈습니다']) {

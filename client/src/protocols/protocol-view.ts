@@ -62,6 +62,8 @@ export type Progress = ExplainedSentence & {
   readonly stage: 'idle' | 'electing' | 'working' | 'blocked' | 'catching-up' | 'changed' | 'decided';
   /** The countdown to a timeout that may end the wait. */
   readonly countdown?: string;
+  /** The new leader for which a decided command has had to wait. */
+  readonly awaitedLeader?: NodeId;
 };
 
 /** A run from which sentences may be built. Every voter is in its table of nodes, and no node there is unknown. */

@@ -45,9 +45,9 @@ export const byzantineState: typeof byzantineStateText.value = {
   strategies: {
     silent: { name: '침묵', label: '침묵 중', text: '제안도 표도 응답도 보내지 않습니다.' },
     equivocating: {
-      name: '모순된 메시지',
-      label: '모순 전송',
-      text: '노드마다 서로 다른 내용을 보냅니다(equivocation).',
+      name: '거짓말(equivocation)',
+      label: '거짓말 중',
+      text: '노드마다 서로 다른 내용을 보냅니다.',
     },
     'forge-votes': {
       name: '투표 위조',
@@ -57,7 +57,7 @@ export const byzantineState: typeof byzantineStateText.value = {
     colluding: {
       name: '공모',
       label: '공모 중',
-      text: '공모(collusion) 노드가 f개를 넘으면 시작합니다. 그중 하나가 프라이머리가 될 때까지 투표하지 않다가, 다음 명령에서 합의를 깹니다.',
+      text: '함께 공모(collusion)할 노드를 기다립니다. 그중 하나가 프라이머리가 될 때까지 투표하지 않다가 합의를 깹니다.',
     },
     manual: { name: '직접 조종', label: '비잔틴', text: '사람이 메시지를 하나씩 고릅니다.' },
   },

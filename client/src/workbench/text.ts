@@ -31,9 +31,9 @@ export const byzantineStateText = defineText('byzantineState', {
   strategies: {
     silent: { name: 'Stay silent', label: 'stays silent', text: 'Sends no proposals, votes or replies.' },
     equivocating: {
-      name: 'Equivocate',
-      label: 'equivocates',
-      text: 'Sends conflicting messages to different nodes.',
+      name: 'Lie (equivocate)',
+      label: 'lies',
+      text: 'Tells different nodes different things.',
     },
     'forge-votes': {
       name: 'Forge votes',
@@ -43,7 +43,7 @@ export const byzantineStateText = defineText('byzantineState', {
     colluding: {
       name: 'Collude',
       label: 'colludes',
-      text: 'Waits until more than f nodes collude. They withhold votes until one is primary, then break agreement on the next command.',
+      text: 'Waits for another colluder. Together they withhold votes until one is the primary, then break agreement.',
     },
     manual: { name: 'Played by hand', label: 'Byzantine', text: 'A person chooses each message.' },
   },

@@ -20,7 +20,7 @@ const roleNames: Record<string, string> = {
 };
 const behaviourLabels: Record<string, string> = {
   silent: 'stays silent',
-  equivocating: 'equivocates',
+  equivocating: 'lies',
   'forge-votes': 'forges',
   colluding: 'colludes',
 };
@@ -131,7 +131,7 @@ function isStatusTrue(label: string, node: RealNode, real: RealCluster): boolean
     ),
     [String(node.detail['phase'])]: real.protocol === 'zab',
     [`n${real.voters.indexOf(node.id) + 1}`]: real.protocol === 'custom',
-    [`waits for no. ${next}`]: real.nodes.some(({ log }) =>
+    [`waits for #${next}`]: real.nodes.some(({ log }) =>
       log.slice(next - 1).some((entry) => entry?.isCommitted),
     ),
   };

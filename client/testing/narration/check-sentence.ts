@@ -1,24 +1,18 @@
 import type { ExplainedSentence } from '../../src/protocols/protocol-view.js';
 import { stripMarkup } from '../../src/ui/text/sentence.js';
 import { broadcastClaims } from './check-broadcast-sentence.js';
+import { reasonClaims } from './check-reasons.js';
+import {
+  abbreviates,
+  areAll,
+  type Claims,
+  countSupporters,
+  isNamed,
+  listVoting,
+  type Parts,
+  parse,
+} from './claims.js';
 import { omitPath, type RealCluster, type RealEntry, type RealNode } from './real-cluster.js';
-
-/** The parts of a sentence that vary. `a` and `b` are the first two nodes, and `n` and `m` the first two numbers. */
-type Parts = {
-  readonly real: RealCluster;
-  readonly self: string;
-  readonly sentence: string;
-  readonly nodes: readonly RealNode[];
-  readonly a: RealNode;
-  readonly b: RealNode;
-  readonly values: readonly string[];
-  readonly value: string;
-  readonly n: number;
-  readonly m: number;
-};
-
-/** Maps a pattern to the condition under which a sentence is true. `@` is one or more nodes, `V` a value and `#` a number. */
-type Claims = Record<string, (parts: Parts & { readonly unreached: readonly RealNode[] }) => boolean>;
 
 const causeClaims: Claims = {
   '@ ha(s|ve) crashed': (parts) => areAll(parts, ({ isUp, absence }) => !isUp && absence === undefined),
@@ -53,7 +47,7 @@ const quorumClaims: Claims = {
   'The largest side has #': ({ real, n }) =>
     n === Math.max(...real.running.map((node) => countSupporters(real, node))),
   '@ can’t reach a quorum': ({ real, a }) => real.countReachable(a.id) < real.quorum,
-  'Every decision needs a quorum: # of # nodes|# of # matching votes are enough': ({ real, n, m }) =>
+  'Every decision needs a quorum: # of # nodes': ({ real, n, m }) =>
     n === real.quorum && m === real.voters.length,
   'A quorum is # of # nodes, and # take part': ({ real, n, sentence }) =>
     n === real.quorum &&
@@ -77,8 +71,6 @@ const leaderClaims: Claims = {
     a.epoch === n,
   'There is no (leader|primary)': ({ real }) =>
     real.nodes.every((node) => !node.isLeader || real.isStale(node)),
-  '@ (asked for votes, and )?won term #.*|@ asked with ballot #, .*|A view change made @ the primary of view #':
-    ({ a, n }) => a.isLeader && a.epoch === n,
   '@ cannot collect # promises while these faults last': ({ real, a, n }) =>
     n === real.quorum && countSupporters(real, a) < n,
   'No election can succeed while .*': (parts) =>
@@ -101,9 +93,6 @@ const leaderClaims: Claims = {
       ),
   '@ tries to take over, but nodes that still get @ heartbeats refuse': ({ real, a, b }) =>
     a.role === 'preparing' && b.isLeader && real.isCut(a.id, b.id),
-  'A quorum chose @: .*': ({ a }) => a.isLeader,
-  '@ saw a higher term \\(election number\\) from @ and had to step down': ({ real, a, b }) =>
-    real.listEvents('note', a.id).some(({ code, data }) => code === 'stepped-down' && data['from'] === b.id),
   '@ led \\w+ #, but saw the higher \\w+ #, gave way and caught up': ({ real, a, n }) =>
     hasCaughtUp(real, a) &&
     real.listEvents('role', a.id).some(({ leader, epoch }) => leader === a.id && epoch === n),
@@ -162,8 +151,8 @@ const commandClaims: Claims = {
         parts.real.running.every(({ leader }) => leader === id) &&
         countSupporters(parts.real, parts.real.node(id)) >= parts.real.quorum,
     ),
-  'It is in # of # logs(, but .*)?': (parts) => countCopies(parts).some((count) => count === parts.n),
-  'It is in at least # of # logs(, but .*)?': (parts) => countCopies(parts).some((count) => count >= parts.n),
+  'It is in # of # logs': (parts) => countCopies(parts).some((count) => count === parts.n),
+  'It is in at least # of # logs': (parts) => countCopies(parts).some((count) => count >= parts.n),
   '@ has no link to @, so another node forwarded it': ({ real, a, b }) => real.isCut(a.id, b.id),
   'V is stuck at a stale leader': ({ real, value }) =>
     real.nodes.some(
@@ -183,7 +172,7 @@ const commandClaims: Claims = {
     }),
   'It is prepared, and the replicas exchange COMMITs': (parts) =>
     countPrepares(parts).some((count) => count >= parts.real.quorum),
-  '@ V is (committed|chosen)(, not @ V)?|So is @ V, which comes first .*': (parts) =>
+  '@ V is (committed|chosen)(, not @ V)?': (parts) =>
     listEntries(parts).some(({ isCommitted }) => isCommitted),
   'V was resent, but runs only once': ({ real, value }) =>
     real.nodes.some(({ log }) => log.filter((entry) => entry?.value === value).length > 1),
@@ -202,16 +191,12 @@ const commandClaims: Claims = {
     real.listEvents('note', a.id).findLast(({ code }) => code.startsWith('value-'))?.data['value'] === value,
   'A silent node sends nothing, .*': ({ real }) =>
     real.running.some(({ role, strategies }) => role !== 'acceptor' && strategies.includes('silent')),
-  '@ had a higher ballot \\(proposal number\\) than @, .*': ({ real, a, b }) =>
-    Math.max(...listBallots(real, a)) > Math.min(...listBallots(real, b)),
-  '@ had a higher ballot, but had to propose this value too, .*': ({ real, a, value }) =>
-    real.listEvents('note', a.id).some(({ code, data }) => code === 'value-bound' && data['value'] === value),
   'V has been accepted': ({ real, value }) => real.nodes.some(({ log }) => log[1]?.value === value),
   'V is chosen': ({ real, value }) => real.nodes.some(({ log }) => log[2]?.value === value),
 };
 
 const byzantineClaims: Claims = {
-  '@ equivocates?': (parts) => areAll(parts, ({ strategies }) => strategies.includes('equivocating')),
+  '@ lies?': (parts) => areAll(parts, ({ strategies }) => strategies.includes('equivocating')),
   '@ stays? silent': (parts) => areAll(parts, ({ strategies }) => strategies.includes('silent')),
   '@ forges? votes': (parts) => areAll(parts, ({ strategies }) => strategies.includes('forge-votes')),
   '@ colludes?': (parts) => areAll(parts, ({ strategies }) => strategies.join().includes('collud')),
@@ -224,7 +209,7 @@ const byzantineClaims: Claims = {
     real.running.filter(({ strategies }) => strategies.length === 0).length < real.quorum,
   'Signatures prove that .* Byzantine|.* reportedly sent conflicting messages': ({ real }) =>
     real.nodes.some(({ wasByzantine }) => wasByzantine),
-  'Agreement violated.*|Two logs match in .*|One ballot has two values|.* differs from .*|.* different .* than @|@ both have entry .*':
+  'Agreement violated.*|Two logs disagree|One ballot has two values|.* differs from .*|.* different .* than @|@ both have entry .*':
     ({ real }) => real.hasDiverged,
   '@ has (V|an empty no-op)': ({ a, values: [value = 'no-op'] }) =>
     a.log.some((entry) => entry?.value === value || abbreviates(value, entry?.value ?? '')),
@@ -240,11 +225,12 @@ const claims = Object.entries({
   ...commandClaims,
   ...byzantineClaims,
   ...broadcastClaims,
+  ...reasonClaims,
 }).map(([pattern, isTrue]) => ({ pattern: new RegExp(`^(${pattern})\\.?$`, 'i'), isTrue }));
 
 /**
  * Returns the false clauses of an English headline and its reason, as shown to the node `self`. A clause that matches no
- * pattern counts as false, unless it is a reason that names no node.
+ * pattern counts as false.
  */
 export function findFalseClauses(
   { text, why }: ExplainedSentence,
@@ -253,51 +239,21 @@ export function findFalseClauses(
 ): readonly string[] {
   const { value } = parse(stripMarkup(text), real, self).parts;
   const unreached = parse(stripMarkup(text).split(' reach ')[1] ?? '', real, self).parts.nodes;
-  const check = (clause: string, isReason: boolean): readonly string[] => {
+  const check = (clause: string): readonly string[] => {
     const { shape, parts } = parse(clause, real, self);
     const claim = claims.find(({ pattern }) => pattern.test(shape));
     if (claim !== undefined)
-      return claim.isTrue({ ...parts, unreached, value: parts.value || value }) ? [] : [clause];
+      return claim.isTrue({ ...parts, unreached, subject: value, value: parts.value || value })
+        ? []
+        : [clause];
     const [, cause, outcome = ''] = /^(.*?), but (.*)$/s.exec(clause) ?? [];
-    if (cause !== undefined) return [cause, outcome].flatMap((each) => check(each, isReason));
-    return isReason && !shape.includes('@') ? [] : [`unknown: ${shape}`];
+    if (cause !== undefined) return [cause, outcome].flatMap(check);
+    return [`unknown: ${shape}`];
   };
-  const split = (sentences: string) => stripMarkup(sentences).split(/(?<=(?<!\b[A-Z])\.) /);
-  return [
-    ...split(text).flatMap((each) => check(each, false)),
-    ...split(why).flatMap((each) => check(each, true)),
-  ];
-}
-
-function parse(sentence: string, real: RealCluster, selfId: string): { shape: string; parts: Parts } {
-  const self = real.node(selfId);
-  const [quote, number] = [/“(.*?)”/gs, /\d+/g];
-  const name = new RegExp(
-    `(${real.nodes.map((node) => node.name).join('|')}|\\b[Yy]ou(?:r node|r)?\\b)(?![a-z])(?:’s)?`,
-    'g',
-  );
-  const values = [...sentence.matchAll(quote)].map(([, value = '']) => value);
-  const unquoted = sentence.replace(quote, 'V');
-  const nodes = [...unquoted.matchAll(name)].map(
-    ([, found]) => real.nodes.find((node) => node.name === found) ?? self,
-  );
-  const unnamed = unquoted.replace(name, '@');
-  const [n = 0, m = 0] = (unnamed.match(number) ?? []).map(Number);
-  const [a = self, b = self] = nodes;
-  const shape = unnamed.replace(number, '#').replace(/@((, | and )@)+|(?<!of )# nodes/g, '@');
-  return {
-    shape,
-    parts: { real, self: selfId, sentence, nodes, a, b, values, value: values[0] ?? '', n, m },
-  };
-}
-
-/** A sentence about many nodes gives only their number. */
-function areAll({ real, nodes, n }: Parts, matches: (node: RealNode) => boolean): boolean {
-  return nodes.length > 0 ? nodes.every(matches) : real.nodes.filter(matches).length >= n;
-}
-
-function listBallots(real: RealCluster, { id }: RealNode): readonly number[] {
-  return real.listEvents('role', id).flatMap(({ role, epoch }) => (role === 'preparing' ? epoch : []));
+  return [text, why]
+    .flatMap((sentences) => stripMarkup(sentences).split(/(?<=(?<!\b[A-Z])\.) /))
+    .filter((clause) => clause !== '')
+    .flatMap(check);
 }
 
 function haveRole(parts: Parts, role: string): boolean {
@@ -308,23 +264,6 @@ function hasFault({ real, nodes }: Parts, kind: string): boolean {
   return real.faults.some(
     (fault) => fault.kind === kind && nodes.every(({ id }) => Object.values(fault).includes(id)),
   );
-}
-
-/** Returns the running nodes that send their votes. Colluders vote only if one of them is the primary. */
-function listVoting(real: RealCluster): readonly RealNode[] {
-  const isLedByColluder = real.running.some(
-    (node) => node.isLeader && !real.isStale(node) && node.strategies.includes('colluding'),
-  );
-  return real.running.filter(
-    ({ strategies }) =>
-      !strategies.includes('silent') && (isLedByColluder || !strategies.includes('colluding')),
-  );
-}
-
-/** Counts the voters that a node can reach, except those that are in a later epoch than `maxEpoch`. */
-function countSupporters(real: RealCluster, node: RealNode, maxEpoch = Number.POSITIVE_INFINITY): number {
-  const voting = listVoting(real).filter(({ epoch }) => epoch <= maxEpoch);
-  return voting.includes(node) ? real.countReachable(node.id, voting) : 0;
 }
 
 function hasCaughtUp(real: RealCluster, { isUp, leader, commitIndex }: RealNode): boolean {
@@ -338,13 +277,6 @@ function hasCaughtUp(real: RealCluster, { isUp, leader, commitIndex }: RealNode)
 
 function wasSubmitted(parts: Parts): boolean {
   return parts.real.submitted.some((command) => isNamed(parts, command));
-}
-
-function isNamed({ a, value }: Parts, entry: Pick<RealEntry, 'author' | 'value'> | undefined): boolean {
-  return (
-    entry?.author === a.id &&
-    (entry.value === value || abbreviates(value, entry.value) || abbreviates(entry.value, value))
-  );
 }
 
 function listEntries(parts: Parts): readonly RealEntry[] {
@@ -399,8 +331,4 @@ function hasVotedTwice(real: RealCluster, { id }: RealNode): boolean {
         each.epoch === epoch && each.summary['sequence'] === sequence && each.summary['digest'] !== digest,
     ),
   );
-}
-
-function abbreviates(short: string, long: string): boolean {
-  return short.endsWith('…') && long.startsWith(short.slice(0, -1));
 }

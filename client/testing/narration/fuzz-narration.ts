@@ -5,7 +5,7 @@ import { expect, vi } from 'vitest';
 import { createBidirectionalFaults } from '../../src/cluster/state/faults/node-faults.js';
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
 import { stripMarkup } from '../../src/ui/text/sentence.js';
-import { performAction } from '../../src/workbench/actions/action.js';
+import { type Action, performAction } from '../../src/workbench/actions/action.js';
 import { adoptStrategy, followProtocol, listBehaviours } from '../../src/workbench/byzantine/actions.js';
 import { byzantine } from '../../src/workbench/byzantine/feature.js';
 import { features } from '../../src/workbench/feature.js';
@@ -19,6 +19,7 @@ import { SimulatedConnection } from '../dev/simulated-connection.js';
 import { PhoneRoom } from '../lab-fuzzer/phone-room.js';
 import { createTabStores } from '../live/stores.js';
 import type { VirtualTab } from '../simulated-room/virtual-tab.js';
+import type { RealCluster } from './real-cluster.js';
 import { noticeMs, RoomTruth } from './room-truth.js';
 
 const protocols = [
@@ -48,7 +49,7 @@ const endings = new RegExp(
     '(is|are) (still )?the (new )?(leader|primary)\\.(?!.*yet to catch up)',
     'is (committed|chosen|overwritten|truncated|stuck)|violated|Two logs|two values|has been accepted|got no result',
     'Too many faults|No side has|must wait|can’t reach|All nodes are down',
-    'Submit a command|Send a value|Only a leader',
+    'will show the effect|submitted command times out|Only a leader',
     'Nothing has been|Any node can|suspects? |delivered|never reached|reached (at least )?\\d|relayed|never asks|sends nothing',
   ].join('|'),
 );
@@ -73,14 +74,14 @@ type Expectation = { readonly mention: RegExp; readonly on?: Phone };
  * Throws, with a transcript, if a phone shows a clause that is not true, or an action has no outcome with a reason.
  */
 export async function fuzzNarration(seed: number): Promise<void> {
-  features.value = [byzantine, membership];
   const table = new NarratedTable(seed, seed % protocols.length === protocols.lastIndexOf('raft'));
   await table.start(protocols[seed % protocols.length] ?? 'raft');
   for (let step = 0; step < stepCount; step += 1) await table.experiment();
   await table.leave();
 }
 
-class NarratedTable {
+/** A simulated room in which every sentence on every phone is checked. */
+export class NarratedTable {
   readonly #room: PhoneRoom;
   readonly #truth: RoomTruth;
   readonly #random: RandomState;
@@ -94,7 +95,8 @@ class NarratedTable {
   /** The last person to choose a protocol. */
   #starter: VirtualTab | undefined;
 
-  constructor(seed: number, playsAloneFirst: boolean) {
+  constructor(seed: number, playsAloneFirst = false) {
+    features.value = [byzantine, membership];
     this.#random = seedRandom(seed, 'narration');
     const size = this.#pick([4, 4, 5]);
     const clocks = seedRandom(seed, 'clocks');
@@ -155,7 +157,40 @@ class NarratedTable {
     this.#isQuiet = this.#pick([true, true, false]);
     // Pages may learn of two actions in either order.
     if (this.#isQuiet) await this.#awaitOutcome(wasQuiet ? expectation : { mention: /./ });
-    else await this.#pass(this.#pick([600, 1_500, 3_000]));
+    else await this.pass(this.#pick([600, 1_500, 3_000]));
+  }
+
+  get real(): RealCluster {
+    return this.#truth.real;
+  }
+
+  /** Performs an action on a node's phone. */
+  perform(node: string, action: Action): void {
+    const { tab, stores } = this.#findPhone(node);
+    this.#note(`${tab.name}: ${action.label(stores)}`);
+    performAction(action, stores);
+  }
+
+  /** Submits a value on a node's phone. */
+  submit(node: string, value: string): void {
+    const { tab, stores } = this.#findPhone(node);
+    this.#note(`${tab.name} submits ${value}`);
+    this.#truth.submitted.push({ author: node, value });
+    stores.commands.sendMessage(value);
+  }
+
+  /** Waits until the sentence and the reason match on every phone, or on one node's. They are joined by ` | `. */
+  async shows(pattern: RegExp, node?: string): Promise<void> {
+    const phones = node === undefined ? this.#awake : [this.#findPhone(node)];
+    for (let ms = 0; !phones.every(({ sentence }) => pattern.test(sentence)); ms += turnMs) {
+      if (ms > outcomeMs) this.#fail(`no sentence matches ${pattern}`);
+      await this.pass(turnMs);
+    }
+    await this.pass(lagMs);
+  }
+
+  #findPhone(node: string): Phone {
+    return this.#phones.find(({ tab }) => tab.id === node) ?? expect.fail(`no phone has ${node}`);
   }
 
   /** Checks that every phone reports a departure, and none as a crash. The table fuzzer checks the membership change that follows. */
@@ -213,8 +248,7 @@ class NarratedTable {
     switch (action) {
       case 'submit': {
         const value = `dish${submitted.length}`;
-        submitted.push({ author: tab.id, value });
-        commands.sendMessage(value);
+        this.submit(tab.id, value);
         return { mention: new RegExp(`${value}|can’t reach a quorum|Too many|No side`), on: phone };
       }
       case 'crash':
@@ -248,7 +282,7 @@ class NarratedTable {
         const isEnd = listBehaviours(stores, tab.id).some((each) => each.strategy === strategy);
         this.#note(isEnd ? 'follow the protocol' : strategy);
         performAction(isEnd ? followProtocol(tab.id) : adoptStrategy(tab.id, strategy), stores);
-        return own(isEnd ? 'the protocol again' : 'silent|equivocate|forge|collude|Byzantine');
+        return own(isEnd ? 'the protocol again' : 'silent|lie|forge|collude|Byzantine');
       }
       case 'switch': {
         const protocol = this.#pick(protocols);
@@ -310,7 +344,7 @@ class NarratedTable {
         (hasFaults() && /terms have had no leader|No election can succeed|cannot collect/.test(sentence))) &&
       /\| .|All nodes/.test(sentence);
     for (let ms = 0; ms < outcomeMs; ms += turnMs) {
-      await this.#pass(turnMs);
+      await this.pass(turnMs);
       for (const phone of unaware)
         if (mention.test(phone.sentence) || this.#truth.real.hasDiverged) unaware.delete(phone);
       const isSettled = ms > 3_000 && this.#delays.every(({ toMs }) => toMs < this.#nowMs);
@@ -330,7 +364,8 @@ class NarratedTable {
     }
   }
 
-  async #pass(durationMs: number): Promise<void> {
+  /** Lets time pass, and checks the sentences meanwhile. */
+  async pass(durationMs: number): Promise<void> {
     for (let ms = 0; ms < durationMs; ms += turnMs) {
       await this.#advance();
       this.#readTruth();

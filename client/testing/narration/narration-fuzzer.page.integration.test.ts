@@ -88,6 +88,8 @@ test.each(
       22_000_899,
       // A page has only the summaries of a prospective leader that is stuck in synchronization.
       28_000_165,
+      // A phone stores an entry just before it locks, and does not report that.
+      31_000_442,
       463201060,
       57223514,
       17547321,

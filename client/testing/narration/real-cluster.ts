@@ -29,6 +29,8 @@ export type RealEntry = {
   readonly bytes?: string;
   /** What precedes the value in a drawn log, such as the term. */
   readonly prefix?: string;
+  /** The view in which PBFT proposed it. */
+  readonly view?: number;
 };
 
 export type RealNode = Observation & {
@@ -58,6 +60,7 @@ export type ClusterSource = {
   readonly getRun: (node: string) => ReturnType<Runtime['run']>;
   readonly getAbsence: (node: string) => RealNode['absence'];
   readonly listStrategies: (node: string) => readonly string[];
+  readonly isPaused: () => boolean;
   readonly listFaults: () => readonly Fault[];
   readonly listEvents: () => readonly TraceEvent[];
 };
@@ -75,6 +78,7 @@ export function getPlaygroundSource(
     getRun: (node) => history.cluster.node(node).runtime?.run(history.cluster.options.run),
     getAbsence: () => undefined,
     listStrategies: (node) => history.cluster.byzantineNodes.get(node)?.strategies ?? [],
+    isPaused: () => cluster.readStatus().paused,
     listFaults: () => history.cluster.faults.map(({ fault }) => fault),
     listEvents: () => history.trace.all,
   };
@@ -181,6 +185,10 @@ export class RealCluster {
     return this.nodes.filter(({ isUp }) => isUp);
   }
 
+  get isPaused(): boolean {
+    return this.#source.isPaused();
+  }
+
   get faults() {
     return this.snapshot.faults;
   }
@@ -203,6 +211,22 @@ export class RealCluster {
         (event): event is Extract<TraceEvent, { type: Type }> =>
           event.type === type && event.node === (node ?? event.node) && event.instance === serverInstanceName,
       );
+  }
+
+  /** Returns the notes with a code, of one node or of all. */
+  listNotes(code: string, node?: string) {
+    return this.listEvents('note', node).filter((note) => note.code === code);
+  }
+
+  /** Returns whether one event happened before another, whatever the nodes' clocks say. */
+  precedes(one: TraceEvent, other: TraceEvent): boolean {
+    const events = this.#source.listEvents();
+    return events.indexOf(one) < events.indexOf(other);
+  }
+
+  /** Returns the events in which a node became the leader of an epoch. */
+  listElections(node?: string) {
+    return this.listEvents('role', node).filter(({ role }) => leaderRoles.includes(role));
   }
 
   isCut(from: string, to: string): boolean {
@@ -256,10 +280,7 @@ export class RealCluster {
   }
 
   isStale({ isLeader, epoch }: RealNode): boolean {
-    return (
-      isLeader &&
-      this.listEvents('role').some((each) => leaderRoles.includes(each.role) && each.epoch > epoch)
-    );
+    return isLeader && this.listElections().some((each) => each.epoch > epoch);
   }
 
   #readLog(id: string, state: unknown, own: Observation): RealNode['log'] {
@@ -369,6 +390,7 @@ function readBatches(
     );
     return {
       ...decode(batch[0]?.body.operations[0] ?? null),
+      view: proposal.view,
       isApplied: i < executed,
       isCommitted: i < executed || isWaiting === true,
     };

@@ -188,6 +188,7 @@ export class RoomTruth {
         );
         return applied.length === 0 && isWaiting ? ['waiting-to-collude'] : applied;
       },
+      isPaused: () => false,
       listFaults: () => this.#faults.get(run) ?? [],
       listEvents: () => this.#events.get(run) ?? [],
     });

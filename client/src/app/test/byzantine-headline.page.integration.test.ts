@@ -14,7 +14,7 @@ test.each([
   ['student', 'equivocating', /sent a vote (?=.*for an empty no-op to).*for “tea” to /],
   ['student', 'forge-votes', /fail the signature check/],
   ['student', 'silent', /no votes\. 3 of 4 matching votes are enough/],
-  ['leader', 'silent', /no votes\. A new primary took over/],
+  ['leader', 'silent', /no votes\. It stalled until a view change made \w+ the primary/],
   ['student', 'colluding', /starts once 2 nodes collude/],
 ] as const)(
   'if the %s chooses %s, every screen gives the outcome of the next command and its reason within 15 s',
@@ -71,7 +71,7 @@ test('says what collusion still needs, and keeps the violation on each screen un
   performAction(adoptStrategy(student.id, 'colluding'), student.stores);
   await student.shows(/starts once 2 nodes collude/);
   performAction(adoptStrategy(leader.id, 'colluding'), leader.stores);
-  await student.shows(/Submit a command/);
+  await student.shows(/The next command/);
   other.stores.commands.sendMessage('tea');
   await other.shows(/^Agreement violated at entry 1\. .* voted for both/, 5_000);
   await pass(6_000);
@@ -90,7 +90,7 @@ test.each([
   async (protocol, role, strategy, effect) => {
     const { phones, leader, pass, [role]: own } = await openPhones(protocol);
     performAction(adoptStrategy(own.id, strategy), own.stores);
-    await own.shows(/^You (equivocate|stay silent)/);
+    await own.shows(/^You (lie|stay silent)/);
     await pass(500);
     leader.stores.commands.sendMessage('tea');
     for (const phone of phones) await phone.shows(effect, 8_000);

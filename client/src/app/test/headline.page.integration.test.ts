@@ -150,9 +150,9 @@ test('says why one of two Paxos proposals has won, and why a later one cannot', 
   const { host, student, other, pass } = await openPhones('paxos', 1 / 40);
   student.stores.commands.sendMessage('tea');
   other.stores.commands.sendMessage('soup');
-  await host.shows(/is chosen\. .+ had a higher ballot/, 20_000);
+  await host.shows(/is chosen\. .+ ballot \d beat .+’s \d/, 20_000);
   await pass(10_000);
-  expect(host.explain()).toMatch(/had a higher ballot/);
+  expect(host.explain()).toMatch(/ballot \d beat/);
   host.stores.commands.sendMessage('pizza');
   await host.shows(/not your “pizza”\. A chosen value never changes/, 5_000);
 });

@@ -64,12 +64,12 @@ function readLabels(stores: Stores): readonly string[] {
 }
 
 test.each([
-  ['raft', ['Append 1, tea', '1 copy, needs 3', 'stored 1, tea', 'heartbeat, commit 1', 'heartbeat']],
-  ['multi-paxos', ['Accept 1, tea', '1 accept, needs 3', 'Accepted 1, tea']],
-  ['zab', ['PROPOSAL 1, tea', '1 ACK, needs 3', 'ACK 1, tea', 'COMMIT 1, tea', '(1, 1) tea']],
+  ['raft', ['Append #1, tea', '1 copy, needs 3', 'stored #1, tea', 'heartbeat, commit #1', 'heartbeat']],
+  ['multi-paxos', ['Accept #1, tea', '1 accept, needs 3', 'Accepted #1, tea']],
+  ['zab', ['PROPOSAL #1, tea', '1 ACK, needs 3', 'ACK #1, tea', 'COMMIT #1, tea', '(1, 1) tea']],
   [
     'pbft',
-    ['PRE-PREPARE 1, tea', 'PREPARE 1, tea', '1 PREPARE, needs 3', 'COMMIT 1, tea', '1 COMMIT, needs 4'],
+    ['PRE-PREPARE #1, tea', 'PREPARE #1, tea', '1 PREPARE, needs 3', 'COMMIT #1, tea', '1 COMMIT, needs 4'],
   ],
   ['paxos', ['Prepare 1', 'Promise 1', '1 promise, needs 3', 'Accept 1, tea', 'Accepted 1, tea']],
   ['gossip', ['Gossip, tea', 'sent tea', 'lacks tea', 'delivered tea']],

@@ -1,7 +1,11 @@
 import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { listFewNames, summarizeNames } from '../../ui/text/lists.ko.js';
 import { formatNumber } from '../../ui/text/sentence.js';
-import type { eventText, invariantsText, labelsText, quorumText, wordingText } from './text.js';
+import type { Copies, eventText, invariantsText, labelsText, quorumText, wordingText } from './text.js';
+
+/** Begins a sentence whose verb says that these nodes store an entry. */
+const holders = ({ count, of, isLowerBound }: Copies): string =>
+  count === of ? `노드 ${of}개가 모두` : `노드 ${of}개 중 ${isLowerBound ? '적어도 ' : ''}${count}개가`;
 
 export const wording: typeof wordingText.value = {
   leader: '리더',
@@ -16,13 +20,13 @@ export const wording: typeof wordingText.value = {
   committedSoFar: '지금까지 커밋된 명령',
   allDownWhy: (words) =>
     words === 0 ? '' : `커밋된 명령 ${formatNumber(words)}개는 디스크에 남아 있습니다.`,
-  notCommittedWhy: ({ count, of, isLowerBound }, needed) =>
-    count < needed
-      ? `로그 ${of}개 중 ${isLowerBound ? '적어도 ' : ''}${count}개에 있습니다. 커밋하려면 정족수인 ${needed}개에 복제해야 합니다.`
-      : `로그 ${of}개 중 ${isLowerBound ? '적어도 ' : ''}${count}개에 있지만, 리더가 아직 정족수를 확인하지 못했습니다.`,
+  notCommittedWhy: (copies, needed) =>
+    copies.count < needed
+      ? `${holders(copies)} 저장했습니다. 커밋하려면 정족수인 ${needed}개가 필요합니다.`
+      : `${holders(copies)} 저장했지만, 리더가 아직 정족수를 확인하지 못했습니다.`,
   committed: (author, word) => `${author}의 ${appendKoreanParticle(`“${word}”`, '이/가')} 커밋되었습니다.`,
-  committedWhy: ({ count, of, isLowerBound }, needed) =>
-    `로그 ${of}개 중 ${isLowerBound ? '적어도 ' : ''}${count}개에 있습니다. 정족수 ${needed}개를 채워 노드가 다운되어도 남습니다.`,
+  committedWhy: (copies, needed) =>
+    `${holders(copies)} 저장했습니다. 정족수 ${needed}개를 채웠으므로 사라지지 않습니다.`,
   committedOnRetry: '이전 리더가 커밋하지 못해 새 리더에게 다시 보냈습니다.',
   overwrittenLabel: (word) => `${word} 덮어쓰임`,
   overwritten: (node, word) =>
@@ -110,9 +114,9 @@ export const figureLabels: typeof labelsText.value = {
   voteGranted: '찬성',
   voteDenied: '반대',
   voteFor: (name) => `${name}에게 투표`,
-  stored: (index) => `${index}번 저장함`,
-  commit: (index) => `하트비트, ${index}번 커밋`,
-  chosen: (slot) => `하트비트, ${slot}번 선택됨`,
+  stored: (index) => `#${index} 저장 완료`,
+  commit: (index) => `하트비트, #${index} 커밋`,
+  chosen: (slot) => `하트비트, #${slot} 선택됨`,
   duplicate: '중복',
   bogus: '제안된 적 없음',
   counts: {
@@ -135,7 +139,7 @@ export const figureLabels: typeof labelsText.value = {
   },
   paxosColumns: ['약속', '수락', '학습'],
   wants: (value) => `${value} 제안 중`,
-  lacks: (sequence) => `${sequence}번 대기 중`,
+  lacks: (sequence) => `#${sequence} 대기 중`,
   holdsLease: '리스 보유',
   grantedLease: '리스 승인',
   sender: (value) => `보냄: ${value}`,

@@ -44,7 +44,7 @@ export const multiPaxosFigure: ProtocolFigure = {
       case 'Accept':
         return describeEntries(kind, slot, message, run);
       case 'Accepted':
-        return describeEntryMessage(`${kind} ${slot}`, slot, message, run);
+        return describeEntryMessage(`${kind} #${slot}`, slot, message, run);
       case 'Heartbeat':
         return raisesField(message, run, 'chosenIndex')
           ? { label: text.chosen(Number(summary['chosenIndex'])) }

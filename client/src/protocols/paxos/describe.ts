@@ -1,9 +1,15 @@
+import { getBallotOwner } from '@quorate/protocols/paxos';
 import { listCurrentStates } from '../../cluster/state/narration/current-state.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { describeMinority, describeMissingQuorum } from '../common/quorum.js';
 import { eventText } from '../common/text.js';
 import type { Episode, ExplainedSentence, NarratedRun, Progress } from '../protocol-view.js';
-import { getPaxosNodeState, isSamePaxosValue, type PaxosNodeState } from './ballots.js';
+import {
+  getPaxosNodeState,
+  isSamePaxosValue,
+  type PaxosNodeState,
+  type ReportedPaxosValue,
+} from './ballots.js';
 import { ballotsText } from './text.js';
 
 /** Describes the chosen value, or the progress towards one. */
@@ -31,7 +37,7 @@ export function describePaxos(given: NarratedRun, episode: Episode): Progress {
     return {
       stage: 'decided',
       text: outcome,
-      why: explainContest(run, chosen.by) ?? text.chosenWhy(votes, voters.length),
+      why: explainContest(run, chosen, acceptors) ?? text.chosenWhy(votes, voters.length),
     };
   }
   const blocked = describeMissingQuorum(run, episode, episode.ownCommand);
@@ -54,19 +60,33 @@ export function describePaxos(given: NarratedRun, episode: Episode): Progress {
     : { stage: 'idle', text: text.accepted(quoteUserText(accepted[0].value.text)), why: text.acceptedWhy };
 }
 
-/** Says why the `winner`'s value was chosen although another node has started a ballot. Returns null if none has. */
-function explainContest({ state, name }: NarratedRun, winner: string): string | null {
+/** Says what became of the highest ballot of another proposer. Returns null if that is unknown, or there was none. */
+function explainContest(
+  { state: { narration }, status, name }: NarratedRun,
+  chosen: ReportedPaxosValue,
+  acceptors: readonly PaxosNodeState[],
+): string | null {
   const text = ballotsText.value.headline;
-  const proposals = state.narration.events.filter((event) => event.kind === 'proposes');
-  const own = proposals.findLast(({ node, isBound }) => node === winner && !isBound);
-  if (own === undefined) return null;
-  const adopted = proposals.findLast(
-    (each) => each.isBound && each.node !== winner && each.epoch > own.epoch && each.value === own.value,
+  const won = narration.events.find((event) => event.kind === 'chosen')?.epoch;
+  if (won === undefined) return null;
+  const findRival = (ballot: number): string | undefined =>
+    status.voters.find((node) => node !== chosen.by && node === getBallotOwner(ballot, status.voters));
+  const highest = Math.max(won, ...acceptors.map(({ promised }) => promised));
+  const rival = findRival(highest);
+  if (rival !== undefined) {
+    const hasAdopted = narration.events.some(
+      (each) =>
+        each.kind === 'proposes' && each.epoch === highest && each.isBound && each.value === chosen.text,
+    );
+    if (hasAdopted) return text.adoptedWhy(name(rival));
+    return highest > won ? text.tooLateWhy(name(rival), highest, quoteUserText(chosen.text)) : null;
+  }
+  // A lower ballot may have failed for another reason, such as a crash.
+  const refused = Math.max(
+    ...narration.notes.flatMap(({ data }) => (data['promised'] === won ? Number(data['ballot']) : [])),
   );
-  if (adopted !== undefined) return text.adoptedWhy(name(adopted.node));
-  const ballots = state.narration.events.filter((event) => event.kind === 'prepare');
-  const rival = ballots.find(({ node, epoch }) => node !== winner && epoch < own.epoch);
-  return rival ? text.outbidWhy(name(winner), name(rival.node)) : null;
+  const loser = highest === won && refused > 0 ? findRival(refused) : undefined;
+  return loser === undefined ? null : text.outbidWhy(name(chosen.by), won, name(loser), refused);
 }
 
 /** Describes the ballot of a `proposer`. The running `acceptors` reject the lower ballot of the `preempted` one. */

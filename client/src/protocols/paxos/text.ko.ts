@@ -68,7 +68,7 @@ export const paxosBallots: typeof ballotsText.value = {
     preparesHigher: (node, older) =>
       `1단계: ${appendKoreanParticle(node, '이/가')} ${older}보다 큰 제안 번호로 준비합니다.`,
     preparesWhy: (promises, of, ballot) =>
-      `수락자 ${of}개 중 ${promises}개가 ${formatNumber(ballot)}보다 작은 제안 번호(ballot)는 거절하기로 약속했습니다.`,
+      `수락자 ${of}개 중 ${promises}개가 번호(ballot)가 ${formatNumber(ballot)}보다 낮은 제안은 거절하겠다고 약속했습니다.`,
     sendsAccept: (node) => `2단계: ${appendKoreanParticle(node, '이/가')} Accept를 보냅니다.`,
     proposesWhy: (votes, of, needed) =>
       votes < needed
@@ -78,7 +78,10 @@ export const paxosBallots: typeof ballotsText.value = {
       `약속에 담겨 온 값이라 이미 선택되었을 수 있습니다. 지금 ${of}개 중 ${votes}개가 수락했습니다.`,
     accepted: (value) => `${appendKoreanParticle(`“${value}”`, '을/를')} 수락한 노드가 있습니다.`,
     acceptedWhy: '지금은 제안자가 없습니다. 다음 제안자는 1단계에서 이미 수락된 값이 있는지부터 확인합니다.',
-    outbidWhy: (_, rival) => `${rival}의 제안 번호(ballot)는 더 작았고, 수락자는 작은 번호를 거절합니다.`,
+    outbidWhy: (winner, won, rival, lost) =>
+      `수락자는 더 낮은 제안 번호(ballot)를 거절합니다. ${rival}의 ${formatNumber(lost)}번이 ${winner}의 ${formatNumber(won)}번에 밀렸습니다.`,
+    tooLateWhy: (rival, ballot, value) =>
+      `${rival}의 제안 번호(${formatNumber(ballot)})가 더 높았지만, 과반수가 이미 ${appendKoreanParticle(`“${value}”`, '을/를')} 수락한 뒤였습니다.`,
     adoptedWhy: (rival) =>
       `${rival}의 제안 번호가 더 컸지만, 이미 수락된 값이 있어 그 값을 그대로 제안해야 했습니다.`,
     chosenWhy: (votes, of) =>

@@ -83,8 +83,10 @@ export const ballotsText = defineText('paxosBallots', {
       `A promise reported it as accepted, so it may already be chosen. Accepted now by ${votes} of ${of}.`,
     accepted: (value: string) => `“${value}” has been accepted.`,
     acceptedWhy: 'No proposer is active. The next one asks a quorum what it has accepted.',
-    outbidWhy: (winner: string, rival: string) =>
-      `${winner} had a higher ballot (proposal number) than ${rival}, and acceptors reject lower ballots.`,
+    outbidWhy: (winner: string, won: number, rival: string, lost: number) =>
+      `${winner}’s ballot ${formatNumber(won)} beat ${rival}’s ${formatNumber(lost)}: acceptors reject lower ballots.`,
+    tooLateWhy: (rival: string, ballot: number, value: string) =>
+      `${rival}’s higher ballot ${formatNumber(ballot)} came too late: a quorum had already accepted “${value}”.`,
     adoptedWhy: (rival: string) =>
       `${rival} had a higher ballot, but had to propose this value too, because a node had already accepted it.`,
     chosenWhy: (votes: number, of: number) =>

@@ -25,6 +25,7 @@ const paxosTraceRules: TraceRules = {
     'note:accepted': { kind: 'reports', keys: ['ballot', 'digest'] },
     'note:chosen': { kind: 'reports', keys: ['by', 'digest'] },
   },
+  keptNotes: ['ballot-refused'],
   narrate: (narration, event, when) =>
     event.type === 'note' ? withTimelineEvent(narration, toTimelineEvent(narration, event, when)) : narration,
 };

@@ -108,7 +108,7 @@ function describeProgress(node: ReportedNode, { state, quorum }: DrawnRun): Deta
 
 function describeVote(name: string, { info }: TrackedMessage, run: DrawnRun): MessageDescription {
   const { sequence, digest, isNull } = info.summary;
-  const label = `${name} ${sequence}`;
+  const label = `${name} #${sequence}`;
   const value = findBatch(run, digest);
   if (value) return { label, value };
   // A correct replica traces a proposal before it votes for it, but this page may have missed that event.

@@ -82,7 +82,7 @@ export const pbftText = defineText('pbft', {
     epoch === 0
       ? `It orders the commands. ${of} replicas tolerate ${formatCount(Math.floor((of - 1) / 3), 'Byzantine node')}, which may send anything (n ≥ 3f + 1).`
       : `A view change made ${node} the primary of view ${formatNumber(epoch)}.`,
-  noLeaderWhy: 'The backups replace a primary only when a request times out. Submit a command.',
+  noLeaderWhy: 'The backups replace a primary only when a submitted command times out.',
   countdown: (seconds: number) => `In ${seconds}\u00a0s, a backup asks for a new primary.`,
   leaderChanges: {
     'view-change': {

@@ -42,7 +42,9 @@ export const raftHeadlineRules: HeadlineRules<RaftElectionStep> = {
   explainLeadership: (run, episode, step = 'pre-vote') =>
     explainRemovedCandidate(run) ??
     (step === 'pre-vote'
-      ? (explainStepDown(run, episode.sinceMs) ?? explainPartitionedCandidates(run, episode))
+      ? (explainHandover(run, episode.sinceMs) ??
+        explainStepDown(run, episode.sinceMs) ??
+        explainPartitionedCandidates(run, episode))
       : explainElection(run)),
 };
 
@@ -78,6 +80,18 @@ function explainRemovedCandidate({ state: { narration }, status, name }: Narrate
   return removed === undefined ? null : raftText.value.removedCandidate(name(removed));
 }
 
+/** Names the leader that has transferred the leadership to the current one (dissertation 3.10). */
+function explainHandover({ state: { narration }, name }: NarratedRun, sinceMs: number): string | null {
+  const leader = findLeader(narration.nodeTable);
+  const request = narration.notes.findLast(
+    ({ node, code, data }) =>
+      code === 'timeout-now' && node === leader && data['term'] === findEpoch(narration, leader) - 1,
+  );
+  const electedMs = narration.events.findLast(({ kind }) => kind === 'elected')?.seenMs ?? 0;
+  if (request === undefined || electedMs < sinceMs) return null;
+  return raftText.value.handedOver(name(String(request.data['from'])), name(request.node));
+}
+
 /** Says why a leader has stepped down and, if an election has followed, who has won it. */
 function explainStepDown({ state: { narration }, name }: NarratedRun, sinceMs: number): string | null {
   const text = raftText.value;
@@ -86,6 +100,11 @@ function explainStepDown({ state: { narration }, name }: NarratedRun, sinceMs: n
   );
   const { reason, from } = stepDown?.data ?? {};
   if (stepDown === undefined || (reason !== 'no-quorum' && reason !== 'higher-term')) return null;
+  // The successor's trace, which shows that a transfer has succeeded, may be late.
+  const transfer = narration.notes.findLast(
+    ({ node, code, seenMs }) => node === stepDown.node && code.startsWith('transfer-') && seenMs >= sinceMs,
+  );
+  if (transfer?.code === 'transfer-began' && transfer.data['to'] === from) return null;
   const cause = text.steppedDown[reason](name(stepDown.node), name(String(from)));
   const elections = narration.events.filter((event) => event.kind === 'elected');
   const next = elections.at(-1);

@@ -58,8 +58,8 @@ export const raft: typeof raftText.value = {
     `${appendKoreanParticle(node, '이/가')} 표를 요청해 ${2 * votes > of ? `${of}표 중 ${votes}표` : '과반수'}로 임기(term) ${formatNumber(epoch)}에 당선되었습니다.`,
   noOpWhy: (node, epoch) =>
     `임기 ${formatNumber(epoch)}의 리더가 된 ${appendKoreanParticle(node, '이/가')} 앞선 엔트리를 커밋하려고 빈 엔트리(no-op)를 추가했습니다.`,
-  noLeaderWhy: '하트비트가 없으면 선거 타임아웃(바깥 링)이 먼저 끝난 노드가 선거를 시작합니다.',
-  countdown: (seconds) => `하트비트가 없으면 ${seconds}초 뒤 첫 선거 타임아웃(바깥 링)이 끝납니다.`,
+  noLeaderWhy: '하트비트가 없으면 선거 타임아웃이 먼저 끝난 노드가 선거를 시작합니다.',
+  countdown: (seconds) => `하트비트가 없으면 ${seconds}초 뒤 첫 선거 타임아웃이 끝납니다.`,
   leaderChanges: {
     'pre-vote': {
       text: (names) =>
@@ -94,6 +94,7 @@ export const raft: typeof raftText.value = {
     'higher-term': (node, from) =>
       `${appendKoreanParticle(node, '은/는')} ${from}의 메시지에서 더 높은 임기를 보고 리더에서 물러났습니다.`,
   },
+  handedOver: (from, to) => `${appendKoreanParticle(from, '이/가')} ${to}에게 리더 역할을 넘겼습니다.`,
   successor: (leader, term, behind) =>
     `${behind === null ? '' : `로그가 뒤처진 ${behind} 대신 `}${appendKoreanParticle(leader, '이/가')} 임기 ${formatNumber(term)}에 당선되었습니다.`,
   refused: (voter, candidate) =>

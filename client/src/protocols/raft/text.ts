@@ -65,9 +65,9 @@ export const raftText = defineText('raft', {
     `${node} asked for votes, and won term ${formatNumber(epoch)} with ${2 * votes > of ? `${votes} of ${of}` : 'a majority'}.`,
   noOpWhy: (node: string, epoch: number) =>
     `${node} won term ${formatNumber(epoch)}, and appended a no-op: an empty entry that commits the earlier ones.`,
-  noLeaderWhy: 'Without heartbeats, a node’s election timeout (its ring) expires and it starts an election.',
+  noLeaderWhy: 'Without heartbeats, a node’s election timeout expires and it starts an election.',
   countdown: (seconds: number) =>
-    `Without heartbeats, the first election timeout (the ring) expires in ${seconds}\u00a0s.`,
+    `Without heartbeats, the first election timeout expires in ${seconds}\u00a0s.`,
   leaderChanges: {
     'pre-vote': {
       text: (names: readonly string[]) => `${summarizeNames(names)} timed out and started PreVote.`,
@@ -101,6 +101,7 @@ export const raftText = defineText('raft', {
     'higher-term': (node: string, from: string) =>
       `${node} saw a higher term (election number) from ${from} and had to step down.`,
   },
+  handedOver: (from: string, to: string) => `${from} handed the leadership over to ${to}.`,
   /** `behind` is an earlier candidate that lost because of its log. */
   successor: (leader: string, term: number, behind: string | null) =>
     `${behind === null ? '' : `${behind} lost with an outdated log. `}${leader} won term ${formatNumber(term)}.`,
@@ -184,6 +185,7 @@ export const raftText = defineText('raft', {
 } satisfies LogText<RaftElectionStep> &
   Record<
     | 'steppedDown'
+    | 'handedOver'
     | 'successor'
     | 'refused'
     | 'failedElections'

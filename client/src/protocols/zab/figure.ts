@@ -78,10 +78,10 @@ export const zabFigure: ProtocolFigure = {
           run,
           (request) => request.kind === 'Propose' && index >= Number(request.summary['index']),
         )
-          ? describeEntryMessage(`ACK ${index}`, index, message, run)
+          ? describeEntryMessage(`ACK #${index}`, index, message, run)
           : describeBackground(message);
       case 'Commit':
-        return describeEntryMessage(index > 0 ? `COMMIT ${index}` : 'COMMIT', index, message, run);
+        return describeEntryMessage(index > 0 ? `COMMIT #${index}` : 'COMMIT', index, message, run);
       case 'Diff':
       case 'Trunc':
       case 'Snap':

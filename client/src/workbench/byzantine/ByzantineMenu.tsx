@@ -5,9 +5,6 @@ import { type Cluster, getProtocolKind, toleratesByzantine } from '../../cluster
 import type { Member } from '../../cluster/state/membership/member.js';
 import { Menu, Submenu } from '../../ui/Menu.js';
 import { ActionButton } from '../actions/action.js';
-import { actionText } from '../actions/action.text.js';
-import { crashOrRestart } from '../inspector/actions.js';
-import { useClusterMembers } from '../members.js';
 import { useStores } from '../stores/index.js';
 import { canManageRoom } from '../stores/room.js';
 import { byzantineStateText } from '../text.js';
@@ -77,7 +74,6 @@ function Behaviours({
       <ActionButton action={revealNode(member.id)} />
       <hr />
       {strategies.map(renderStrategy)}
-      {(role === 'backup' || role === 'follower') && strategies.includes('equivocating') && <LeaderHint />}
     </>
   );
 }
@@ -88,25 +84,4 @@ function getRole(cluster: Cluster, { look }: Member): keyof typeof byzantineText
   if (kind === 'broadcast' || kind === 'decision') return kind;
   if (toleratesByzantine(cluster)) return look === 'leader' ? 'primary' : 'backup';
   return look === 'leader' ? 'leader' : 'follower';
-}
-
-/** Explains that only the leader or primary proposes, and offers the way to another one. */
-function LeaderHint() {
-  const stores = useStores();
-  const text = byzantineText.value;
-  const primary = useClusterMembers().find(({ look }) => look === 'leader');
-  if (primary === undefined) return null;
-  const { voters } = stores.cluster.status.value;
-  const next = stores.roster.nameOf(voters[(voters.indexOf(primary.id) + 1) % voters.length] ?? '');
-  return (
-    <>
-      <hr />
-      <p class="hint">
-        {toleratesByzantine(stores.cluster)
-          ? text.onlyPrimary(primary.name, next)
-          : text.onlyLeader(primary.name)}
-      </p>
-      <ActionButton action={crashOrRestart(primary)}>{actionText.value.crash(primary.name)}</ActionButton>
-    </>
-  );
 }

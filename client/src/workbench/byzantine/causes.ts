@@ -140,7 +140,6 @@ function explainAttack(
   const text = behaviourText.value;
   const { node, nodes, strategy, withholding, submittedMs } = attack;
   const { voters, needed } = run.quorum;
-  const { events } = run.state.narration;
   // The messages so far concern the previous command if the user's own has not reached a node yet.
   const own = stores.commands.visibleLastMessage;
   const isPrevious = own?.outcome.type === 'waiting' && own.changedMs > submittedMs;
@@ -167,14 +166,24 @@ function explainAttack(
   if (isDecided) {
     if (strategy === 'colluding' && effect === '' && limit !== null)
       return { why: joinSentences(limit, text.submitAgain) };
+    const { awaitedLeader } = progress;
     if (limit !== null && toleratesByzantine(stores.cluster))
-      return { why: joinSentences(effect, text.lucky(needed, faulty)) };
-    const isReplaced = events.some(({ kind, seenMs }) => kind === 'elected' && seenMs > submittedMs);
-    const reason = isReplaced
-      ? text.replaced(run.text.wording.leader)
-      : text.tolerated(needed, voters.length);
-    const hasMisled = conflict !== null && !isReplaced && isLeading(run, node);
-    return effect === '' ? {} : { why: joinSentences(effect, reason, hasMisled ? text.catchesUp : '') };
+      return {
+        why: joinSentences(effect, awaitedLeader ? text.rescued(faulty) : text.lucky(needed, faulty)),
+      };
+    if (effect === '') return {};
+    if (awaitedLeader === undefined) {
+      const hasMisled = conflict !== null && isLeading(run, node);
+      return {
+        why: joinSentences(effect, text.tolerated(needed, voters.length), hasMisled ? text.catchesUp : ''),
+      };
+    }
+    return {
+      why: joinSentences(
+        effect,
+        toleratesByzantine(stores.cluster) ? text.stalled(run.name(awaitedLeader)) : text.replaced,
+      ),
+    };
   }
   if (!toleratesByzantine(stores.cluster)) return {};
   // Silent replicas take no part in a view change either, so no timeout can end the wait.

@@ -31,10 +31,6 @@ const fields: { readonly [field: string]: string } = {
 
 export const byzantine: typeof byzantineText.value = {
   keepSecret: '비밀로 하기',
-  onlyPrimary: (primary, next) =>
-    `제안은 프라이머리만 합니다. ${appendKoreanParticle(primary, '이/가')} 다운되고 명령이 타임아웃되면 ${appendKoreanParticle(next, '이/가')} 이어받습니다.`,
-  onlyLeader: (leader) =>
-    `엔트리는 리더만 보냅니다. ${appendKoreanParticle(leader, '이/가')} 다운되면 새 리더를 뽑습니다.`,
   equivocation: {
     primary: '일부 백업에는 명령을, 나머지에는 no-op을 제안합니다.',
     backup: '일부 노드에는 명령에 대한 표를, 나머지에는 no-op에 대한 표를 보냅니다.',
@@ -93,25 +89,27 @@ const about = (predicate: string) => (names: readonly string[] | null) =>
 export const behaviour: typeof behaviourText.value = {
   active: {
     silent: about('침묵합니다.'),
-    equivocating: about('모순된 메시지를 전송합니다.'),
+    equivocating: about('거짓말을 합니다.'),
     'forge-votes': about('표를 위조합니다.'),
     colluding: about('공모합니다.'),
     manual: about('비잔틴입니다.'),
   },
   ended: about('다시 프로토콜을 따릅니다.'),
-  submit: '비잔틴 노드는 규칙을 어깁니다. 명령을 보내 결과를 확인하세요.',
-  submitThere: '비잔틴 노드는 규칙을 어깁니다. 그 노드에서 값을 보내 결과를 확인하세요.',
+  submit: '비잔틴 노드는 규칙을 어깁니다. 그 영향은 다음 명령에서 드러납니다.',
+  submitThere: '비잔틴 노드는 규칙을 어깁니다. 그 영향은 그 노드가 값을 보낼 때 드러납니다.',
   needsColluders: (needed) => `노드 ${needed}개가 공모해야 공격을 시작합니다. 그보다 적으면 PBFT가 견딥니다.`,
   submitAgain: '한 번 더 보내 보세요. 공모하는 프라이머리는 일치성을 깰 수 있습니다.',
-  needsLeader: '모순된 엔트리는 리더만 보낼 수 있습니다. 리더를 다운시켜 선거를 일으켜 보세요.',
+  needsLeader: '엔트리는 리더만 보내므로 팔로워는 거짓말할 기회가 없습니다.',
   sent: (who, parts) => `${subject(who)} ${appendKoreanParticle(listSent(parts), '을/를')} 보냈습니다.`,
   voted: (who, parts) => `${subject(who)} ${listSent(parts)}에 대한 표를 보냈습니다.`,
   withheld: about('표를 보내지 않습니다.'),
   forged: '위조한 표는 서명 검사에서 걸러지지만, 위조한 노드 자신의 표는 유효합니다.',
   unknown: '다른 요청',
   tolerated: (needed, of) => `${of}표 중 ${needed}표만 일치하면 됩니다.`,
-  catchesUp: '속은 백업은 결과를 받아 옵니다.',
-  replaced: (role) => `타임아웃 뒤 새 ${subject(role)} 이어받았습니다.`,
+  catchesUp: '다른 값을 받은 백업은 커밋된 결과를 가져옵니다.',
+  replaced: '타임아웃 뒤 새 리더가 이어받았습니다.',
+  stalled: (primary) => `멈춰 있다가 뷰 변경으로 ${subject(primary)} 프라이머리가 된 뒤에 커밋되었습니다.`,
+  rescued: (faulty) => `뷰 변경 뒤에야 커밋되었고, 장애 노드 ${faulty}개면 그마저 막을 수 있었습니다.`,
   lucky: (needed, faulty) => `${needed}표는 모였지만, 장애 노드 ${faulty}개면 막을 수도 있었습니다.`,
   tooMany: '장애가 너무 많아 아무것도 보장되지 않습니다.',
   limit: (of, tolerated, faulty) =>

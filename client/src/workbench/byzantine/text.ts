@@ -38,10 +38,6 @@ const fields: { readonly [field: string]: string } = {
 /** Text for Byzantine behaviours and the controls that enable and reveal them. */
 export const byzantineText = defineText('byzantine', {
   keepSecret: 'Keep it secret',
-  onlyPrimary: (primary: string, next: string) =>
-    `Only the primary proposes. If ${primary} crashes and a command times out, ${next} takes over.`,
-  onlyLeader: (leader: string) =>
-    `Only the leader sends entries. If ${leader} crashes, the others elect a new one.`,
   /** What equivocating does, by the node's role or the kind of protocol. */
   equivocation: {
     primary: 'Proposes the command to some backups, and a no-op to the rest.',
@@ -111,18 +107,18 @@ const conjugate = (one: string, many: string) => (names: readonly string[] | nul
 export const behaviourText = defineText('behaviour', {
   active: {
     silent: conjugate('stays silent', 'stay silent'),
-    equivocating: conjugate('equivocates', 'equivocate'),
+    equivocating: conjugate('lies', 'lie'),
     'forge-votes': conjugate('forges votes', 'forge votes'),
     colluding: conjugate('colludes', 'collude'),
     manual: conjugate('is Byzantine', 'are Byzantine'),
   },
   ended: conjugate('follows the protocol again', 'follow the protocol again'),
-  submit: 'A Byzantine node breaks the rules. Submit a command to see its effect.',
-  submitThere: 'A Byzantine node breaks the rules. Send a value from that node to see its effect.',
+  submit: 'A Byzantine node breaks the rules. The next command will show the effect.',
+  submitThere: 'A Byzantine node breaks the rules. The next value that it sends will show the effect.',
   needsColluders: (needed: number) =>
     `The attack starts once ${needed} nodes collude, because PBFT tolerates fewer.`,
   submitAgain: 'Submit again: a colluding primary can break agreement.',
-  needsLeader: 'Only a leader can send conflicting entries. Crash the leader to start an election.',
+  needsLeader: 'Only a leader sends entries, so a follower has nothing to lie about.',
   sent: (who: Who, parts: SentValues) => `${who ?? 'You'} sent ${listSent(parts, ', and ')}.`,
   voted: (who: Who, parts: SentValues) => `${who ?? 'You'} sent a vote for ${listSent(parts, ', and for ')}.`,
   withheld: conjugate('sends no votes', 'send no votes'),
@@ -130,7 +126,10 @@ export const behaviourText = defineText('behaviour', {
   unknown: 'another request',
   tolerated: (needed: number, of: number) => `${needed} of ${of} matching votes are enough.`,
   catchesUp: 'A misled backup copies the result.',
-  replaced: (role: string) => `A new ${role} took over after a timeout.`,
+  replaced: 'A new leader took over after a timeout.',
+  stalled: (primary: string) => `It stalled until a view change made ${primary} the primary.`,
+  rescued: (faulty: number) =>
+    `It stalled until a view change, which ${faulty} faulty nodes could have blocked.`,
   lucky: (needed: number, faulty: number) =>
     `It still got ${needed} votes, but ${faulty} faulty nodes could have stopped it.`,
   tooMany: 'Too many faults: nothing is guaranteed.',

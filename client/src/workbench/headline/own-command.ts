@@ -101,14 +101,12 @@ export function describeOwnCommand(
       return { stage: 'changed', text: describeResult(command, outcome.result) ?? '', why: '' };
     case 'chosen': {
       const value = formatValueText(outcome.choice.value);
-      if (value === sent.text || progress?.stage !== 'decided') return null;
+      if (progress?.stage !== 'decided') return null;
+      if (value === sent.text) return outcome.isLate ? { ...progress, why: text.again } : null;
       const by = outcome.choice.by === run.self ? null : run.name(outcome.choice.by);
-      const hasCompeted = run.state.narration.events.some(
-        (each) => each.kind === 'prepare' && each.node === run.self,
-      );
       return {
         stage: 'decided',
-        why: hasCompeted && by !== null ? progress.why : text.final(command),
+        why: outcome.isLate || by === null ? text.final(command) : progress.why,
         text: text.notChosen(command, by, quoteUserText(value)),
       };
     }

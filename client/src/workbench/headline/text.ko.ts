@@ -23,12 +23,12 @@ export const narration: typeof narrationText.value = {
     links: '일부 링크 끊김',
     connected: '네트워크 복구',
   },
-  // The formal endings -습니다 and -ㅂ니다 become the connective -지만.
+  // The formal endings -습니다 and -ㅂ니다 become the connective -는데도.
   despite: (cause, outcome) =>
     `${cause
-      .replace(/습니다\.$/, '지만')
-      .replace(/합니다\.$/, '하지만')
-      .replace(/입니다\.$/, '이지만')} ${outcome}`,
+      .replace(/습니다\.$/, '는데도')
+      .replace(/합니다\.$/, '하는데도')
+      .replace(/입니다\.$/, '인데도')} ${outcome}`,
   allDown: '모든 노드가 다운되었습니다.',
   connecting: '다른 노드에 연결하는 중…',
   awaiting: (names) => `${summarizeNames(names)}의 상태 보고를 기다리는 중…`,
@@ -74,6 +74,7 @@ export const ownCommand: typeof ownCommandText.value = {
     `${appendKoreanParticle(`“${own}”`, '이/가')} 아니라 ${by ?? '나'}의 ${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다.`,
   final: (own) =>
     `한번 선택된 값은 바뀌지 않으므로 ${appendKoreanParticle(`“${own}”`, '은/는')} 선택될 수 없습니다.`,
+  again: '이미 선택된 값이라 다시 제안해도 달라지는 것이 없습니다.',
   returned: (command, value) => `“${command}”의 결과는 “${value}”입니다.`,
   notFound: (command) => `“${command}”에 해당하는 값이 없습니다.`,
   mismatch: (value) => `바꾸지 않았습니다. 현재 값은 “${value}”입니다.`,

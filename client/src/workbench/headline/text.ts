@@ -82,6 +82,7 @@ export const ownCommandText = defineText('ownCommand', {
   notChosen: (own: string, by: string | null, value: string) =>
     `${by === null ? 'Your' : `${by}’s`} “${value}” is chosen, not your “${own}”.`,
   final: (own: string) => `A chosen value never changes, so “${own}” can’t replace it.`,
+  again: 'A chosen value never changes, so proposing it again has no effect.',
   returned: (command: string, value: string) => `Your “${command}” returned “${value}”.`,
   notFound: (command: string) => `Your “${command}” found nothing.`,
   mismatch: (value: string) => `Nothing was swapped, because the value is “${value}”.`,

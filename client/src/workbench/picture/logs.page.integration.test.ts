@@ -27,7 +27,7 @@ test.each(['pbft', 'raft', 'zab', 'multi-paxos', 'best-effort', 'reliable'])(
     expect(new Set(values).size).toBe(2);
     expect(actors.map(({ value }) => value)).toEqual(values);
     expect(actors.find(({ id }) => id === leader.id)?.role?.text).toMatch(
-      isPbft ? 'colludes, primary' : /^equivocates/,
+      isPbft ? 'colludes, primary' : /^lies/,
     );
   },
 );

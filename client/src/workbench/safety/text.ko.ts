@@ -38,7 +38,7 @@ export const safety: typeof safetyText.value = {
     'fifo-order': '메시지가 보낸 순서와 다르게 전달되었습니다.',
     'election-safety': '한 임기에 리더가 둘입니다.',
     'leader-append-only': '리더가 자기 로그의 엔트리를 지웠습니다.',
-    'log-matching': '인덱스와 임기가 같은 엔트리가 있는데도 두 로그가 다릅니다.',
+    'log-matching': '두 로그의 내용이 서로 다릅니다.',
     'leader-completeness': '리더에게 커밋된 엔트리가 없습니다.',
     'at-most-once': '같은 명령이 두 번 실행되었습니다.',
     'one-vote-per-term': '한 노드가 한 임기에 두 번 투표했습니다.',

@@ -22,7 +22,7 @@ const violations: { readonly [code: string]: string } = {
   'fifo-order': 'Messages were delivered out of order.',
   'election-safety': 'One term has two leaders.',
   'leader-append-only': 'A leader removed an entry from its own log.',
-  'log-matching': 'Two logs match in an entry’s index and term, but differ up to it.',
+  'log-matching': 'Two logs disagree.',
   'leader-completeness': 'A leader lacks a committed entry.',
   'at-most-once': 'A command was executed twice.',
   'one-vote-per-term': 'A node voted twice in one term.',

@@ -40,7 +40,8 @@ export type SentMessage = {
   readonly outcome:
     | { readonly type: 'waiting' }
     | { readonly type: 'sent' }
-    | { readonly type: 'chosen'; readonly choice: ChosenValue }
+    /** `isLate` is true if this tab's node had learned the choice before the proposal. */
+    | { readonly type: 'chosen'; readonly choice: ChosenValue; readonly isLate: boolean }
     | Failure;
 };
 
@@ -242,7 +243,10 @@ export class CommandStore {
 
   async #broadcastOrPropose(text: string): Promise<SentMessage['outcome']> {
     const kind = getProtocolKind(this.#cluster);
-    if (kind === 'decision') return { type: 'chosen', choice: await this.client().propose(text) };
+    if (kind === 'decision') {
+      const isLate = this.#cluster.readStatus().commitIndex > 0;
+      return { type: 'chosen', choice: await this.client().propose(text), isLate };
+    }
     const write = this.toWrite(text);
     await (write === null ? this.client().broadcast(text) : this.client().submit(write));
     return { type: 'sent' };

@@ -1,3 +1,4 @@
+export { getBallotOwner } from '../common/log/index.js';
 export { paxosManifest } from './manifest.js';
 export type { PaxosOptions } from './options.js';
 export { paxos } from './protocol.js';

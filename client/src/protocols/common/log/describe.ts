@@ -56,8 +56,8 @@ type LogContext<Step extends string> = {
   readonly own: LogText<Step>;
 };
 
-/** A command that is not known to be committed. `votes` counts its copies if it is already in the log of a `leader`. */
-type Pending = CommandInVoting & { readonly leader?: NodeId };
+/** A command that is not known to be committed. If it is already in a leader's log, `votes` counts its copies. */
+type Pending = CommandInVoting & { readonly logged?: { readonly leader: NodeId; readonly copies: Copies } };
 
 /** Two events within this many real ms count as simultaneous. */
 const concurrentMs = 2_000;
@@ -115,7 +115,13 @@ function findPending(
       return observation && observation.commitIndex < entry.index && hasLogEntry(observation, entry);
     });
     if (leader === undefined || mayBeAltered(run, entry, leader)) return [];
-    return { command: entry, seenMs: entry.seenMs, votes: countHolders(narration, entry), leader };
+    const votes = countHolders(narration, entry);
+    return {
+      command: entry,
+      seenMs: entry.seenMs,
+      votes,
+      logged: { leader, copies: toCopies(run, entry, votes) },
+    };
   });
   // A request can have several entries or proposals, and is no longer pending once any of them has committed.
   return [...inLogs, ...(rules.findCommandsInVoting?.(narration) ?? [])].findLast(
@@ -146,9 +152,14 @@ function countHolders({ nodeTable, committed }: KnownNarration, entry: CommandLo
   ).length;
 }
 
-function toCopies({ quorum: { voters }, state }: NarratedRun, count: number): Copies {
-  const hasUnseenLog = voters.some((node) => !state.narration.nodeTable.get(node)?.observation);
-  return { count, of: voters.length, isLowerBound: hasUnseenLog && count < voters.length };
+/** Adds what is uncertain to a count of copies. A voter may have stored the entry, and gone down before reporting that. */
+function toCopies({ quorum: { voters }, state }: NarratedRun, entry: CommandLogEntry, count: number): Copies {
+  const mayHaveUnseenCopy = (node: NodeId): boolean => {
+    const known = state.narration.nodeTable.get(node);
+    if (!known?.observation) return true;
+    return known.kind !== 'up' && known.sinceMs > entry.seenMs && !hasLogEntry(known.observation, entry);
+  };
+  return { count, of: voters.length, isLowerBound: count < voters.length && voters.some(mayHaveUnseenCopy) };
 }
 
 /** Returns whether an event is an outcome that still holds. */
@@ -199,17 +210,19 @@ function describeCommand<Step extends string>(
   );
   // A quorum has stored every committed entry, even if some of their reports have not arrived yet.
   const holders = Math.max(needed, countHolders(narration, entry));
+  const awaitedLeader = findAwaitedLeader(context, entry);
   return {
     stage: 'decided',
+    ...(awaitedLeader !== undefined && { awaitedLeader }),
     text:
       entry.author === run.self
         ? wording.ownCommitted(value)
         : wording.committed(run.name(entry.author), value),
     why: joinSentences(
       explainDetour(run, entry),
-      explainDelay(context, entry) ??
+      (awaitedLeader && explainNewLeader(context, awaitedLeader)) ??
         (isRetry ? wording.committedOnRetry : explainOrder(run, entry)) ??
-        wording.committedWhy(toCopies(run, holders), needed),
+        wording.committedWhy(toCopies(run, entry, holders), needed),
       duplicate?.kind === 'deduplicated' ? text.deduplicatedWhy(quoteUserText(duplicate.entry.text)) : '',
     ),
   };
@@ -217,13 +230,14 @@ function describeCommand<Step extends string>(
 
 function describePending<Step extends string>(
   context: LogContext<Step>,
-  { command, votes, leader, seenMs }: Pending,
+  { command, votes, logged, seenMs }: Pending,
 ): Progress {
   const { run } = context;
   const [text, { wording }, { narration }] = [logText.value, run.text, run.state];
   const { needed } = run.quorum;
   const [value, submission] = [quoteUserText(command.text), describeSubmission(run, command)];
-  if (leader !== undefined) {
+  if (logged !== undefined) {
+    const { leader, copies } = logged;
     if (leader === findAwaitedLeader(context, { ...command, seenMs }))
       return { stage: 'working', text: submission, why: describeLeader(context, leader).why };
     const ledEpoch = findLatestLedEpoch(narration.nodeTable);
@@ -233,7 +247,7 @@ function describePending<Step extends string>(
           text: text.stuck(value),
           why: text.stuckWhy(run.name(leader), wording.epochLabel(ledEpoch)),
         }
-      : { stage: 'working', text: submission, why: wording.notCommittedWhy(toCopies(run, votes), needed) };
+      : { stage: 'working', text: submission, why: wording.notCommittedWhy(copies, needed) };
   }
   const countdown = run.nowMs - seenMs > overdueMs ? (describeCountdown(context) ?? '') : '';
   const wait = describeFailingLeader(context) ?? {
@@ -288,10 +302,7 @@ function findAwaitedLeader<Step extends string>(
   return isAwaited && latest.node === findLeader(narration.nodeTable) ? latest.node : undefined;
 }
 
-/** Explains the change of leader for which a command had to wait. Returns null if there was none. */
-function explainDelay<Step extends string>(context: LogContext<Step>, entry: CommandLogEntry): string | null {
-  const leader = findAwaitedLeader(context, entry);
-  if (leader === undefined) return null;
+function explainNewLeader<Step extends string>(context: LogContext<Step>, leader: NodeId): string {
   return (
     context.rules.explainLeadership?.(context.run, context.episode) ?? describeLeader(context, leader).why
   );

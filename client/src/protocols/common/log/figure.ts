@@ -175,7 +175,7 @@ export function describeEntryMessage(
     : { label: `${label}, ${figureText.value.internalEntries[kind]}` };
 }
 
-/** Describes a message with the entries from index `first`, as in "Append 2–3, tea". */
+/** Describes a message with the entries from index `first`, as in "Append #2–3, tea". */
 export function describeEntries(
   name: string,
   first: Index,
@@ -183,7 +183,7 @@ export function describeEntries(
   run: DrawnRun,
 ): MessageDescription {
   const last = first + message.info.entries - 1;
-  return describeEntryMessage(`${name} ${last > first ? `${first}–${last}` : first}`, last, message, run);
+  return describeEntryMessage(`${name} #${last > first ? `${first}–${last}` : first}`, last, message, run);
 }
 
 /** Describes a message between a client and a server. Any other message gets the name of its kind. */

@@ -59,7 +59,7 @@ export const log: typeof logText.value = {
   gaveWay: (node, older, newer) =>
     `${appendKoreanParticle(older, '을/를')} 이끌던 ${topic(node)} 더 높은 ${appendKoreanParticle(newer, '을/를')} 보고 물러나 로그를 따라잡았습니다.`,
   orderWhy: (author, value, role) =>
-    `${author}의 “${value}”도 확정되었고, ${subject(role)} 정한 순서대로 그 앞에 놓입니다.`,
+    `${subject(role)} ${author}의 “${value}” 바로 다음으로 순서를 정했습니다.`,
   deduplicatedWhy: (value) => `다시 보낸 ${topic(`“${value}”`)} 한 번만 실행됩니다.`,
   forwardedWhy: (author, leader) => `${author}–${leader} 링크가 끊겨 다른 노드가 대신 전달했습니다.`,
   voting: (missing) =>

@@ -62,7 +62,7 @@ export const logText = defineText('log', {
   gaveWay: (node: string, older: string, newer: string) =>
     `${node} led ${older}, but saw the higher ${newer}, gave way and caught up.`,
   orderWhy: (author: string, value: string, role: string) =>
-    `So is ${author}’s “${value}”, which comes first because the ${role} put it first.`,
+    `The ${role} put it right after ${author}’s “${value}”.`,
   deduplicatedWhy: (value: string) => `“${value}” was resent, but runs only once.`,
   forwardedWhy: (author: string, leader: string) =>
     `${author} has no link to ${leader}, so another node forwarded it.`,

@@ -107,6 +107,11 @@ describe('the table of nodes', () => {
     expect(readA(summary('a'), crashed, summary('a'), back)?.kind).toBe('unknown');
   });
 
+  test('a newcomer that was silent before its first report is not back', () => {
+    const arrival = [contact('a', 'silent'), contact('a', 'responding'), summary('a')];
+    expect(readA(...arrival)).toMatchObject({ kind: 'up', change: null });
+  });
+
   test('waking makes the others unknown, which is no change of theirs', () => {
     const woke = { type: 'woke', node: 'a', isSelf: false } as const;
     expect(readA(summary('a'), woke)?.kind).toBe('unknown');

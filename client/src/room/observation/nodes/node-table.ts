@@ -251,6 +251,9 @@ function conclude(before: NodeKnowledge, facts: Facts, atMs: number): NodeKnowle
   if (settled === null) return { ...entry, settled: { kind, incarnation } };
   const hasRestarted =
     settled.incarnation > 0 ? incarnation > settled.incarnation : settled.kind !== 'silent';
+  // A newcomer can be silent until its links are open. Only a node that is known to have run can be back.
+  if (kind === 'up' && !hasRestarted && before.firstIncarnation === 0)
+    return { ...entry, change: null, settled: { kind, incarnation } };
   const change = { kind: kind !== 'up' ? kind : hasRestarted ? 'restarted' : 'back', atMs } as const;
   return { ...entry, change, settled: { kind, incarnation } };
 }
