@@ -109,7 +109,7 @@ test('invalid events in a trace batch are dropped individually, and the cluster 
     null,
     { ...envelope, seq: 5, type: 'note', code: 'still-shown', data: {} },
   ];
-  await openPanel(correct.page, 'Messages');
+  await openPanel(correct.page, 'Events');
   await expect(async () => {
     // Retry, because trace events are ignored between one response and the next request.
     await eve.sendTrace(events);

@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { findRoles } from '../../client/testing/labs/players.js';
 import { getSolution, solutions } from '../../client/testing/labs/solutions.js';
 import { test } from '../support/live.js';
-import { expectBelowLogs } from '../support/screens/cluster-view.js';
+import { expectBelowLogs, replayOutcome } from '../support/screens/cluster-view.js';
 import { locateOwnRow, openLab } from '../support/screens/labs.js';
 
 test.use({ viewport: { width: 390, height: 664 } });
@@ -41,8 +41,10 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   await expect(locateOwnRow(group.pageOf(leader))).toContainText(/tea.*pizza/);
   await group.pageOf(follower).getByRole('button', { name: 'Pause' }).click();
   await expect(group.pageOf(leader).getByText('paused the cluster.')).toBeVisible();
-  for (const name of ['Show result', 'Replay slowly', 'Show result'])
-    await group.pageOf(follower).getByRole('button', { name }).click();
+  const showResult = group.pageOf(follower).getByRole('button', { name: 'Show result' });
+  await showResult.click();
+  await replayOutcome(group.pageOf(follower), 'pizza');
+  await showResult.click();
 
   const next = group.pageOf(follower).getByRole('button', { name: 'Next round' });
   await expect(next).toBeInViewport({ ratio: 1 });

@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from '../support/live.js';
-import { crashLeader, showCluster, showRoom } from '../support/screens/cluster-view.js';
+import { crashLeader, replayOutcome, showCluster, showRoom } from '../support/screens/cluster-view.js';
 import { chooseFromTopBarMenu, readDownload } from '../support/screens/controls.js';
 import { openParticipant } from '../support/screens/lobby.js';
 import { getItemOrThrow, openRoom, openTab } from '../support/tabs.js';
@@ -77,7 +77,7 @@ test('students answer the teacher’s polls, and the projector follows a replay 
   await crashLeader(page);
   await expect(headingOf(page)).toHaveText(crashed);
   await expectLeaderHeadline(page);
-  await press(page, 'Replay slowly');
+  await replayOutcome(page, 'became the leader');
   // The replay of a long election shows only its end.
   await expect(headingOf(projector.page)).toHaveText(crashed);
   for (const each of students) await expect(each.page.getByRole('banner').getByText('paused')).toBeVisible();

@@ -15,6 +15,7 @@ import {
   openNodeInspector,
   openPanel,
   partitionLeader,
+  replayOutcome,
 } from '../support/screens/cluster-view.js';
 import { chooseFromTopBarMenu, listVisibleControls } from '../support/screens/controls.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
@@ -24,9 +25,9 @@ const playground = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/pla
 
 const maxControls = 18;
 /**
- * Selects the clickable elements that do not count as controls: nodes, timeline events and submitted values.
+ * Selects the clickable elements that do not count as controls: nodes, earlier outcomes and submitted values.
  */
-const content = '.nodes-picture *, .timeline li button, .user-text';
+const content = '.nodes-picture *, .so-far li button, .user-text';
 
 const places = {
   room: (page: Page) => open(page, 'page=lobby&tabs=5'),
@@ -56,6 +57,33 @@ for (const [place, enter] of Object.entries(places)) {
     }
   });
 }
+
+for (const [width, height] of [
+  [1440, 900],
+  [1000, 700],
+] as const)
+  test(`a window of ${width} px shows the logs, the messages and the outcomes beside the nodes`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await open(page, 'tabs=9&fixture=healed');
+    await page.locator('body[data-fixture=ready]').waitFor();
+    for (const part of ['.nodes-picture', '.logs-picture', '.messages-diagram', '.so-far', '.action-bar'])
+      await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+    await expect(page.locator('.logs-picture svg')).toContainText(/matchIndex.*nextIndex/);
+    await expect(page.locator('.messages-diagram svg')).toContainText('Append');
+  });
+
+test('a phone opens the earlier outcomes from the sentence, and replays one', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, 'tabs=9&fixture=healed');
+  await page.locator('body[data-fixture=ready]').waitFor();
+  await replayOutcome(page, 'kimbap');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await expect(getHeadline(page)).toHaveText(/“kimbap” is committed/);
+  await page.getByRole('button', { name: 'Back to now' }).click();
+  await expect(getHeadline(page)).toHaveText(/healed/);
+});
 
 test('a node’s menu submits a command from that node @full', async ({ page }) => {
   await open(page, 'slow=5&commands=0');
@@ -122,7 +150,7 @@ test('a violated invariant is reported until the user dismisses it @full', async
   await chooseFromTopBarMenu(page, 'Heal all');
   await alert.getByRole('button', { name: 'Details' }).click();
   await expect(page.getByRole('region', { name: 'Safety' })).toContainText('(violated)');
-  await openPanel(page, 'Messages');
+  await openPanel(page, 'Events');
   await alert.getByRole('button', { name: 'Dismiss' }).click();
   await expect(alert).not.toContainText('A stale read occurred.');
 });

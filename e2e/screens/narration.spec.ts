@@ -5,6 +5,7 @@ import {
   getHeadline,
   getResumeButton,
   partitionLeader,
+  replayOutcome,
 } from '../support/screens/cluster-view.js';
 import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
@@ -32,7 +33,7 @@ test('the status headline names the leader and the crashed nodes @full', async (
   await expect(headline).toHaveText(leads);
   await expect(page.locator('tr[data-look=leader]')).toHaveCount(1);
   expect(await page.evaluate(() => window.quorate.status().paused)).toBe(false);
-  await page.getByRole('button', { name: 'Replay slowly' }).click();
+  await replayOutcome(page, 'became the leader');
   await expect(headline).toHaveText('Your node has crashed. There is no leader.');
   await expect(headline).toHaveText(leads);
 });

@@ -14,7 +14,7 @@ test('the projector shows each panel that the host selects, in large type and wi
   await page.locator('body[data-fixture=ready]').waitFor();
   await page.evaluate(() => window.quorate.resume());
   for (const [label, text] of [
-    ['Messages', /Append|stored/],
+    ['Events', /Append|stored/],
     ['Safety', /invariants hold/],
   ] as const) {
     await openPanel(page, label);
@@ -33,7 +33,7 @@ test('a projector on another machine follows the host’s panel, and ignores an 
   await page.locator('body[data-fixture=ready]').waitFor();
   const pane = page.locator('.projector .panel-content');
   for (const [name, text] of [
-    ['messages', /Append|stored/],
+    ['events', /Append|stored/],
     ['no-such-panel', /index.*kimbap/],
   ] as const) {
     await page.evaluate((panel) => window.dev.sim.host.room.presence.setProjectorPanel(panel), {

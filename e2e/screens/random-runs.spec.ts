@@ -44,7 +44,7 @@ function findUnreachableControls(): readonly string[] {
 async function findProblems(page: Page, isProjector: boolean): Promise<readonly string[]> {
   // Figures are laid out in the frame after a change of size.
   await waitForRender(page);
-  // A long name or value ends in an ellipsis, in the figures and on the timeline.
+  // A long name or value ends in an ellipsis, in the figures and on buttons.
   const shortened = /is truncated$|clipped by button\.$/;
   return [
     ...(await findObscuredText(page)).filter((problem) => !shortened.test(problem)),

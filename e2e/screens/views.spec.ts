@@ -40,7 +40,7 @@ test('the cluster view shows the leader, a crash, and the recovery after faults 
   await expect(next).toBeAttached();
   const [name, state] = await next.locator('th, td').allInnerTexts();
   const term = state?.match(/term (\d+)/)?.[1];
-  await openPanel(page, 'Messages');
+  await openPanel(page, 'Events');
   await expect(
     page.getByRole('listitem').filter({ hasText: `${name} became the leader of term ${term}.` }),
   ).toBeVisible();
@@ -294,7 +294,7 @@ test('no panel moves or covers the action bar, and the selected panel survives a
   await expect(page.getByText('8 invariants hold')).toBeVisible();
   await page.evaluate(() => window.quorate.pause());
   const before = await places();
-  for (const label of ['Logs', 'Messages', 'Store', 'Safety']) {
+  for (const label of ['So far', 'Events', 'Store', 'Safety']) {
     await openPanel(page, label);
     await input.click({ trial: true });
     expect(await places(), label).toEqual(before);

@@ -17,7 +17,7 @@ import {
   toggleRoomCode,
   toggleShortcutHelp,
 } from '../workbench/actions/page-actions.js';
-import { clearFaults, isShowingNow, replaySlowly } from '../workbench/actions/run-actions.js';
+import { clearFaults, isShowingNow } from '../workbench/actions/run-actions.js';
 import { type ActivityParts, Slot, useIsPageReplaced } from '../workbench/feature.js';
 import { ContentsLink, EditorLink } from '../workbench/frame/PageHeader.js';
 import { ProtocolMenu } from '../workbench/frame/ProtocolMenu.js';
@@ -73,7 +73,6 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
       <Menu title="⋯" label={topBarText.value.menu}>
         {activity?.menuItems}
         {showsRun && isNarrow && <ClientCount />}
-        {showsCluster && <ActionButton action={replaySlowly} />}
         {showsCluster && <PanelsButton />}
         {hasRunControls && isNarrow && <RunSpeed />}
         {hasRunControls && !isGuided && <ActionButton action={clearFaults} />}

@@ -12,7 +12,7 @@ import { figureText } from './text.js';
 import './figure.css';
 
 /** Maximum size of a figure's text, in rem. A larger figure spreads out instead. */
-const maxFontSizeRem = 1.2;
+export const maxFontSizeRem = 1.2;
 
 type Props = {
   /** Returns the figure. It may throw, because the trace comes from other tabs. */

@@ -7,6 +7,7 @@ export const figure: typeof figureText.value = {
   byzantine: '비잔틴',
   you: '나',
   others: (count) => `외 ${count}개`,
+  recordsOf: (leader) => `리더 ${leader}의`,
   healed: '파티션 복구됨',
   partition: '파티션',
   count: (count, total) => `${total}표 중 ${count}표`,

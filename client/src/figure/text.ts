@@ -7,6 +7,8 @@ export const figureText = defineText('figure', {
   byzantine: 'Byzantine',
   you: 'you',
   others: (count: number) => `${count} more`,
+  /** Precedes the legend of matchIndex and nextIndex. */
+  recordsOf: (leader: string) => `Leader ${leader}’s`,
   healed: 'partition healed',
   partition: 'partition',
   count: (count: number, total: number) => `${count} of ${total}`,

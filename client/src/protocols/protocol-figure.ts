@@ -22,6 +22,8 @@ export type ProtocolFigure = {
   listTrail?(run: DrawnRun): readonly TrackedMessage[];
   /** Returns a panel to draw below the logs, at its minimum height. */
   getFooter?(run: DrawnRun): Panel | undefined;
+  /** True if the logs mark the leader's `progress` for each follower, as Raft's matchIndex and nextIndex. */
+  readonly marksProgress?: boolean;
   /** True if the node that drives a ballot gets no crown. */
   readonly isLeaderless?: boolean;
 };

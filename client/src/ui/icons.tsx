@@ -9,6 +9,16 @@ export function CheckIcon() {
   );
 }
 
+/** A clock with an arrow that turns it back. */
+export function HistoryIcon() {
+  const path = 'M1.3 4.3A5 5 0 1 1 1.1 7M1 1.6v2.8h2.8M6 3.4V6l1.8 1.1';
+  return (
+    <svg class="icon" viewBox="0 0 12 12" aria-hidden="true">
+      <path d={path} fill="none" stroke="currentColor" stroke-linecap="round" stroke-linejoin="round" />
+    </svg>
+  );
+}
+
 function FilledIcon({ path }: { readonly path: string }) {
   return (
     <svg class="icon" viewBox="0 0 12 12" aria-hidden="true">

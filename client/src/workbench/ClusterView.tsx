@@ -4,15 +4,15 @@ import type { SelectHandler } from '../figure/ShapeView.js';
 import { useIsLarge } from '../ui/hooks/media-queries.js';
 import { NoticeArea } from '../ui/Notice.js';
 import { ActionBar } from './actions/ActionBar.js';
-import { ActionButton } from './actions/action.js';
-import { isShowingNow, replaySlowly } from './actions/run-actions.js';
 import { SubjectMenu } from './actions/SubjectMenu.js';
 import { Slot } from './feature.js';
 import { Headline } from './headline/Headline.js';
-import { Timeline } from './headline/Timeline.js';
+import { SoFarButton } from './history/SoFar.js';
+import { Timeline } from './history/Timeline.js';
 import { Inspector } from './inspector/Inspector.js';
-import { Panels } from './panels/Panels.js';
-import { LogsPicture, NodesPicture } from './picture/ClusterPicture.js';
+import { PanelTabs, SideColumn } from './panels/Panels.js';
+import { NodesPicture } from './picture/ClusterPicture.js';
+import { LogsPicture } from './picture/LogsPicture.js';
 import { useStores } from './stores/index.js';
 import './cluster-view.css';
 
@@ -25,46 +25,44 @@ type Props = {
   readonly onSelect?: SelectHandler;
 };
 
-/** The cluster screen: one sentence, the nodes, their logs and the actions. A laptop adds a timeline and panels. */
+/**
+ * The cluster screen: one sentence, the nodes, their logs, a suggestion and the actions. A laptop has the sentence, the nodes
+ * and the timeline on the left, and the suggestion, the logs and a panel on the right.
+ */
 export function ClusterView({ sentence, actions = <ActionBar />, onSelect }: Props) {
   const { selection, viewStore } = useStores();
   const isLarge = useIsLarge();
-  const isInspecting = selection.inspected.value !== null;
   const suggestion = (
     <div class="cluster-suggestion">
       <Slot name="suggestion" />
     </div>
   );
   return (
-    <main class="cluster-view">
+    <main class="cluster-view" data-columns={isLarge ? 2 : 1}>
       <header>
         <div class="cluster-caption">
           {sentence ?? <Headline />}
           <NoticeArea />
         </div>
+        {!isLarge && <SoFarButton />}
         {sentence === undefined && <Slot name="headlineControls" />}
       </header>
       <ClusterScene onSelect={onSelect ?? ((subject, anchor) => selection.openMenu(subject, anchor))}>
-        {isLarge ? (
-          <div class="cluster-side">
-            {suggestion}
-            {isInspecting ? <Inspector /> : <Panels />}
-          </div>
-        ) : undefined}
+        {isLarge ? null : undefined}
       </ClusterScene>
-      {!isLarge && suggestion}
-      {!isLarge && isInspecting && <Inspector />}
       {(isLarge || viewStore.isFinished) && <Timeline />}
+      {isLarge ? <SideColumn>{suggestion}</SideColumn> : suggestion}
+      {!isLarge && selection.inspected.value !== null && <Inspector />}
       <footer>
         {actions}
-        {isLarge && <ReplayButton />}
+        {isLarge && <PanelTabs />}
       </footer>
       <SubjectMenu />
     </main>
   );
 }
 
-/** The nodes, with their logs or the given panel below or beside them. It fills its container. */
+/** The nodes, with their logs or its children below or beside them. With null, the nodes are alone. It fills its container. */
 export function ClusterScene({
   onSelect,
   children,
@@ -83,14 +81,9 @@ export function ClusterScene({
   return (
     <div class="cluster-scene">
       <div>
-        {nodes}
-        {children ?? logs}
+        <div class="cluster-stage">{nodes}</div>
+        {children === undefined ? logs : children}
       </div>
     </div>
   );
-}
-
-/** While an earlier time is shown, the action bar has this button. */
-function ReplayButton() {
-  return isShowingNow(useStores()) ? <ActionButton action={replaySlowly} /> : null;
 }

@@ -160,7 +160,7 @@ export const eventLog: typeof eventLogText.value = {
 
 export const messagesPanel: typeof messagesText.value = {
   title: '메시지',
-  diagram: '하트비트를 제외한 노드 사이의 최근 메시지. 시간은 아래로 흐릅니다',
+  diagram: '하트비트를 제외한 노드 사이의 최근 메시지. 시간은 오른쪽으로 흐릅니다',
   restarted: '재시작',
   selected: '이 이벤트',
   someNodes: (shown, all) => `노드 ${all}개 중 ${shown}개 사이의 메시지`,
@@ -173,7 +173,7 @@ export const traceGaps: typeof traceGapsText.value = {
 
 export const panels: typeof panelsText.value = {
   choose: '패널',
-  names: { logs: '로그', messages: '메시지', store: '저장소', safety: '안전성' },
+  names: { events: '이벤트', store: '저장소', safety: '안전성' },
   empty: '아직 저장된 값이 없습니다.',
 };
 

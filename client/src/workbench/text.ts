@@ -156,7 +156,7 @@ export const eventLogText = defineText('eventLog', {
 
 export const messagesText = defineText('messagesPanel', {
   title: 'Messages',
-  diagram: 'Recent messages between the nodes, without heartbeats; time runs downwards',
+  diagram: 'Recent messages between the nodes, without heartbeats; time runs to the right',
   restarted: 'restarted',
   selected: 'this event',
   someNodes: (shown: number, all: number) => `Messages between ${shown} of the ${all} nodes`,
@@ -170,7 +170,7 @@ export const traceGapsText = defineText('traceGaps', {
 
 export const panelsText = defineText('panels', {
   choose: 'Panel',
-  names: { logs: 'Logs', messages: 'Messages', store: 'Store', safety: 'Safety' },
+  names: { events: 'Events', store: 'Store', safety: 'Safety' },
   empty: 'Nothing is stored yet.',
 });
 

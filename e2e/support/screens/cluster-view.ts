@@ -31,8 +31,15 @@ export async function openPanel(page: Page, name: string): Promise<void> {
   const inspector = page.getByRole('complementary');
   if (await inspector.isVisible())
     await inspector.getByRole('button', { name: 'Close', exact: true }).click();
-  if (await getPanelTabs(page).isHidden()) await chooseFromTopBarMenu(page, 'Messages, store');
+  if (await getPanelTabs(page).isHidden()) await chooseFromTopBarMenu(page, 'Events, store');
   await getPanelTabs(page).getByRole('button', { name }).click();
+}
+
+/** Replays the latest outcome that has this text. */
+export async function replayOutcome(page: Page, text: string | RegExp): Promise<void> {
+  const list = page.getByRole('region', { name: 'So far' });
+  if (await list.isHidden()) await page.getByRole('button', { name: 'So far' }).click();
+  await list.getByRole('button', { name: text }).first().click();
 }
 
 export function getNode(page: Page, name: string): Locator {

@@ -6,7 +6,7 @@ import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { createPartitionFaults } from '../../cluster/state/faults/partition-faults.js';
 import { performAction } from '../../workbench/actions/action.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
-import { getTimelineEventLabel } from '../../workbench/headline/Timeline.js';
+import { listOutcomes } from '../../workbench/history/outcomes.js';
 import { changeLink, cutOrRestoreLinks } from '../../workbench/inspector/actions.js';
 import { getClusterMembers } from '../../workbench/members.js';
 import { createStores } from '../../workbench/stores/index.js';
@@ -109,10 +109,8 @@ test('calls a closed tab crashed, but one that vanishes not responding', async (
   expect(stores.roster.tab(other.id)?.presence).toBe('crashed');
   expect([getLook(student.id), getLook(other.id)]).toEqual(['crashed', 'silent']);
   expect(host.read()).toMatch(/ is not responding/);
-  const labels = stores.viewStore.now.value.narration.events.map((event) =>
-    getTimelineEventLabel(stores, event),
-  );
-  expect(labels.join()).toMatch(/^[^,]+ crashed,[^,]+ not responding$/);
+  const outcomes = listOutcomes(stores).map(({ text }) => text);
+  expect(outcomes.join()).toMatch(/^[^,]+ crashed\.,[^,]+ stopped responding\.$/);
 });
 
 test('a leader that wakes up never claims to lead, and reads that its own node is back', async () => {

@@ -5,7 +5,7 @@ import { createLinkCutFaults } from '../../cluster/state/faults/partition-faults
 import { convertTimelinePositionToTime } from '../../cluster/state/timeline/timeline-position.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
-import { getTimelineEventLabel } from '../../workbench/headline/Timeline.js';
+import { listOutcomes } from '../../workbench/history/outcomes.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import { getTimeline } from '../../workbench/stores/timeline.js';
 import { describeAction, getBranchLabel } from '../playground/describe-action.js';
@@ -21,7 +21,7 @@ async function startRaft() {
       .find((node) => node.name === name)?.id ?? expect.fail(`there is no ${name}`);
   const act = (call: Promise<unknown>) => Promise.all([call, pass(1_200)]);
   await act(now().quorate.start({ protocol: 'raft' }));
-  expect(readTimeline(now().stores)).toEqual(['Ada leads']);
+  expect(readTimeline(now().stores)).toEqual(['Ada became the leader of term 1.']);
   const partition = () => {
     const cuts = createLinkCutFaults(['Minji', 'Jun'].map(idOf), ['Kim', 'Ada', 'Tomás'].map(idOf));
     return act(now().quorate.faults.set(cuts));
@@ -29,8 +29,7 @@ async function startRaft() {
   return { now, pass, idOf, act, partition };
 }
 
-const readTimeline = (stores: Stores) =>
-  stores.viewStore.now.value.narration.events.map((event) => getTimelineEventLabel(stores, event));
+const readTimeline = (stores: Stores) => listOutcomes(stores).map(({ text }) => stripMarkup(text));
 const readHeadline = (stores: Stores) => stripMarkup(chooseHeadline(stores)?.text ?? '');
 
 function showEvent(stores: Stores, index: number): void {
@@ -63,7 +62,11 @@ test('a stopped branch keeps its history, also after switching branches and afte
   await act(now().quorate.crash(idOf('Minji')));
   await partition();
   const timeline = readTimeline(now().stores);
-  expect(timeline).toEqual(['Ada leads', 'Minji crashed', expect.stringMatching(/^partition: /)]);
+  expect(timeline).toEqual([
+    'Ada became the leader of term 1.',
+    'Minji crashed.',
+    expect.stringMatching(/^A partition separated /),
+  ]);
   const expectHistory = (stores: Stores): void => {
     expect([readTimeline(stores), readHeadline(stores)]).toEqual([timeline, 'The run has stopped.']);
     showEvent(stores, 0);

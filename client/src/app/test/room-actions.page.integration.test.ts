@@ -11,9 +11,9 @@ import { getProtocolKind } from '../../cluster/cluster.js';
 import type { TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
 import { listClaimants } from '../../room/observation/nodes/leader.js';
 import { type Action, isActionAvailable } from '../../workbench/actions/action.js';
-import { replaySlowly } from '../../workbench/actions/run-actions.js';
 import { hasSharedWork, switchProtocol } from '../../workbench/frame/ProtocolMenu.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
+import { getReplayRange, listOutcomes } from '../../workbench/history/outcomes.js';
 import {
   crashOrRestart,
   cutOrRestoreLinks,
@@ -25,6 +25,7 @@ import {
 import { getClusterMembers } from '../../workbench/members.js';
 import { getChosenOptions } from '../../workbench/setup/run-choices.js';
 import type { Stores } from '../../workbench/stores/index.js';
+import { getTimeline } from '../../workbench/stores/timeline.js';
 
 /* Performs the actions of the bar and the menus in a simulated room. */
 
@@ -267,7 +268,8 @@ test('a member changes the group’s protocol, and the others learn who did', as
 test('a member’s replay does not pause the group', async () => {
   const stores = await openGroupScreen();
   await vi.advanceTimersByTimeAsync(1_000);
-  await press(stores, replaySlowly);
+  const [outcome = expect.fail('there is no outcome')] = listOutcomes(stores);
+  getTimeline(stores).replay(getReplayRange(stores, outcome));
   expect(stores.viewStore.past.shown.value).not.toBeNull();
   expect(stores.cluster.readStatus().paused).toBe(false);
 });

@@ -1,7 +1,15 @@
 import type { Panel } from '../figure.js';
-import { type Box, clamp, estimateWidth, fitName, lineHeight } from '../shapes.js';
+import { type Box, clamp, drawText, estimateWidth, fitName, lineHeight, type Shape } from '../shapes.js';
 import { figureText } from '../text.js';
-import { type LogCell, type LogRow, logRowHeight, logs, overwrittenWidth } from './logs.js';
+import {
+  drawMatchIndex,
+  drawNextIndex,
+  type LogCell,
+  type LogRow,
+  logRowHeight,
+  logs,
+  overwrittenWidth,
+} from './logs.js';
 
 /** A log of any length. Only the cells that are drawn are read. */
 export type LogSource = {
@@ -10,8 +18,14 @@ export type LogSource = {
   getCell(index: number): LogCell;
 };
 
+/** A Raft leader's matchIndex and nextIndex for one follower. */
+export type FollowerProgress = { readonly match: number; readonly next: number };
+
 export type ClusterLogs = {
-  readonly rows: readonly (Omit<LogRow, 'cells' | 'note'> & LogSource)[];
+  readonly rows: readonly (Omit<LogRow, 'cells' | 'note'> &
+    LogSource & { readonly progress?: FollowerProgress | undefined })[];
+  /** The name of the leader to which the rows' `progress` belongs. */
+  readonly leader?: string | undefined;
   readonly heading: string;
   /** Fixed headings for the columns, which are otherwise numbered. */
   readonly columns?: readonly string[] | undefined;
@@ -24,34 +38,48 @@ const nameWidth = 68;
 const widths = { text: 72, shortText: 34, colour: 14, longText: 112 };
 /** Number of entries at the end of a log that are searched for configuration entries and conflicts. */
 const maxSearched = 64;
-/** Rows beyond this number get no space of their own where space is short. */
-const maxReservedRows = 5;
 /** Maximum number of columns in which only one other node has entries. */
 const maxLead = 4;
-const recentColumns = 3;
 const maxRowHeight = logRowHeight + 6;
+const legendHeight = lineHeight + 2;
+/** Width that the columns must have in all before entries without a command get a label. A phone has less. */
+const minWidthForMinorLabels = 340;
 
 /** Returns the height that `clusterLogs` needs for this many nodes. */
 export function measureClusterLogs(count: number): number {
-  return lineHeight + Math.min(count, maxReservedRows) * logRowHeight + 1;
+  return lineHeight + count * logRowHeight + 1;
+}
+
+/** Returns the further height that `clusterLogs` can use, for taller rows and a legend. */
+export function measureOptionalHeight(count: number): number {
+  return count * (maxRowHeight - logRowHeight) + legendHeight;
 }
 
 /**
  * Returns a `logs` panel that fits any run. A long log continues in further bands while there is space, and then
- * its older entries keep only their colours. If there are too many nodes, those with equal logs share a row.
+ * its older entries keep only their colours. The nodes that do not fit share the last row.
  */
-export function clusterLogs({ rows: given, heading, columns }: ClusterLogs): Panel {
+export function clusterLogs({ rows: given, leader, heading, columns }: ClusterLogs): Panel {
   const { rows, getLabel } = foldConfigurations(given);
+  const hasProgress = rows.some(({ progress }) => progress !== undefined);
   const draw = (box: Box) => {
     const available = box.width - nameWidth - 2;
     const height = lineHeight + rows.length * maxRowHeight + bandGap;
     const bands = columns
       ? [columns.map((label, i) => ({ index: i + 1, label, width: available / columns.length }))]
-      : chooseBands(rows, available, Math.floor((box.height + bandGap) / height));
-    return bands.flatMap((band, i) => drawBand(band, { ...box, y: box.y + i * height }));
+      : chooseBands(rows, available, Math.floor((box.height + bandGap - legendHeight) / height));
+    const used = bands.length * height - bandGap;
+    const hasLegend = hasProgress && used + legendHeight <= box.height;
+    return [
+      ...bands.flatMap((band, i) => drawBand(band, { ...box, y: box.y + i * height })),
+      ...(hasLegend ? drawLegend(leader ?? '', { ...box, y: box.y + used, height: legendHeight }) : []),
+    ];
   };
   const drawBand = (shown: readonly Column[], box: Box) => {
-    const filled = rows.map((row) => ({ ...row, cells: shown.map(({ index }) => row.getCell(index)) }));
+    const filled = rows.map((row) => ({
+      ...row,
+      cells: shown.map(({ index, width }) => abbreviate(row.getCell(index), width)),
+    }));
     const fitted = fitRows(filled, Math.max(1, Math.floor((box.height - lineHeight) / logRowHeight)));
     return logs({
       rows: fitted,
@@ -67,9 +95,38 @@ export function clusterLogs({ rows: given, heading, columns }: ClusterLogs): Pan
   return { minSize: { width: 220, height: measureClusterLogs(rows.length) }, draw };
 }
 
+/** Explains the marks of the leader's matchIndex and nextIndex, at the right edge of the box. */
+function drawLegend(leader: string, box: Box): readonly Shape[] {
+  const y = box.y + box.height / 2;
+  const nextX = box.x + box.width - estimateWidth('nextIndex') - 12;
+  const matchX = nextX - estimateWidth('matchIndex') - 20;
+  const { recordsOf } = figureText.value;
+  const name = fitName(leader, [], matchX - 10 - box.x - estimateWidth(recordsOf('')));
+  return [
+    drawText(recordsOf(name), { x: matchX - 10, y }, { align: 'end', tone: 'muted' }),
+    drawMatchIndex({ x: matchX, y }),
+    drawText('matchIndex', { x: matchX + 7, y }, { align: 'start', tone: 'muted' }),
+    drawNextIndex({ x: nextX, y }),
+    drawText('nextIndex', { x: nextX + 7, y }, { align: 'start', tone: 'muted' }),
+  ];
+}
+
+/** Returns whether an entry has no command to execute: a no-op, a duplicate or a change of members. */
+function isMinor({ kind, isSkipped, isConflicting }: LogCell): boolean {
+  return (kind !== undefined || isSkipped === true) && isConflicting !== true;
+}
+
+/** Omits the term of an entry without a command, unless its column is wide anyway. */
+function abbreviate(cell: LogCell, width: number): LogCell {
+  return isMinor(cell) && cell.memberChanges === undefined && estimateWidth(cell.text ?? '') + 9 > width
+    ? { ...cell, text: cell.kind ?? cell.text }
+    : cell;
+}
+
 /**
  * Gives consecutive configuration entries one column, which shows the last of them that each node has. A membership
- * change takes three entries, so a few arrivals would otherwise push every command out of view.
+ * change takes three entries, so a few arrivals would otherwise push every command out of view. The cells also get
+ * the marks of their row's `progress`.
  */
 export function foldConfigurations(given: ClusterLogs['rows']) {
   const length = findLastColumn(given);
@@ -102,7 +159,10 @@ export function foldConfigurations(given: ClusterLogs['rows']) {
       length: countColumns(row.length),
       getCell(column: number): LogCell {
         const indexes = listIndexes(column);
-        const cell = row.getCell(indexes.findLast((index) => index <= row.length) ?? indexes[0] ?? column);
+        const cell = {
+          ...row.getCell(indexes.findLast((index) => index <= row.length) ?? indexes[0] ?? column),
+          ...(row.progress && locateProgress(row.progress, indexes)),
+        };
         if (cell.memberChanges === undefined) return cell;
         const changes = [...new Set(indexes.flatMap((index) => row.getCell(index).memberChanges ?? []))];
         // A newcomer usually replaces a spare, whose name matters less.
@@ -116,6 +176,16 @@ export function foldConfigurations(given: ClusterLogs['rows']) {
         return rest.length === 0 && (first < 10 || column === 1) ? `${first}` : '';
       return rest.length === 0 ? `${first}` : `${first}–${rest.at(-1)}`;
     },
+  };
+}
+
+/** Returns the marks in a column with these indexes. The dot follows its entry, and the arrow is in the middle of its own. */
+function locateProgress({ match, next }: FollowerProgress, indexes: readonly number[]): LogCell {
+  const [first = 1] = indexes;
+  const hasMatch = indexes.includes(match) || (match === 0 && first === 1);
+  return {
+    matchAt: hasMatch ? (match + 1 - first) / indexes.length : undefined,
+    nextAt: indexes.includes(next) ? (next + 0.5 - first) / indexes.length : undefined,
   };
 }
 
@@ -145,25 +215,25 @@ export function markConflicts<Row extends LogSource>(rows: readonly Row[]): read
   }));
 }
 
-/** Divides the columns into at most `maxBands` bands. Only the first may have narrow ones. */
+/** Divides the columns into at most `maxBands` bands. Only in the first may a command lose its text. */
 function chooseBands(rows: ClusterLogs['rows'], available: number, maxBands: number): readonly Column[][] {
   const length = findLastColumn(rows);
   const usual = Math.round(available / widths.text);
   const shown = listLastIndexes(length, usual * maxBands).map(
-    (index) => describeColumn(rows, index, length, true).width,
+    (index) => describeColumn(rows, index, available, true).width,
   );
   // A band must have space for the text of the widest columns.
   const widest = shown.toSorted((a, b) => b - a).slice(0, usual);
   const fitting = widest.findIndex((_, i) => sum(widest.slice(0, i + 1)) > available);
   const capacity = Math.max(1, fitting < 0 ? usual : fitting);
-  const needed = Math.ceil(length / capacity);
+  // The position after the last entry is where nextIndex usually points.
+  const needed = Math.ceil((length + 1) / capacity);
   const later = Math.min(maxBands, needed) - 1;
   if (later < 1) return [chooseColumns(rows, available, length, true)];
   const end = (needed - later) * capacity;
   const createBand = (before: number): Column[] => {
-    const band = describeColumns(rows, listLastIndexes(before + capacity, capacity), length, available);
-    const scale = available / sum(band.map(({ width }) => width));
-    return band.map(({ index, width }) => ({ index, label: `${index}`, width: width * scale }));
+    const band = describeColumns(rows, listLastIndexes(before + capacity, capacity), available);
+    return stretch(band, available);
   };
   return [
     end === capacity ? createBand(0) : chooseColumns(rows, available, end, false),
@@ -173,15 +243,12 @@ function chooseBands(rows: ClusterLogs['rows'], available: number, maxBands: num
 
 /**
  * Returns consecutive columns that end with the entry at `length`, and that start at index 1 for as long as possible.
- * As many as fit are wide enough for text: the newest, then those in which the logs differ, then those with a value.
+ * As many as fit are wide enough for text: the newest command, then those in which the logs differ, then the other commands.
  * The first conflict precedes them all, and stays in view when its neighbours no longer fit.
+ * The last band continues with empty positions, of which there is always one.
  */
-function chooseColumns(
-  rows: ClusterLogs['rows'],
-  available: number,
-  length: number,
-  isLast: boolean,
-): Column[] {
+function chooseColumns(rows: ClusterLogs['rows'], width: number, length: number, isLast: boolean): Column[] {
+  const available = width - (isLast ? widths.colour : 0);
   const capacity = Math.max(1, Math.floor(available / widths.text));
   const minWide = Math.ceil(0.7 * capacity);
   const count = Math.min(
@@ -194,8 +261,14 @@ function chooseColumns(
   const indexes = listLastIndexes(length, count).map((index, i) =>
     i === 0 ? Math.min(index, conflict ?? index) : index,
   );
-  const columns = describeColumns(rows, indexes, length, available).map((column) =>
-    column.index === conflict ? { ...column, priority: Number.POSITIVE_INFINITY } : column,
+  const described = describeColumns(rows, indexes, available);
+  const newest = described.findLast(({ isFlexible }) => isFlexible);
+  const columns = described.map((column) =>
+    column.index === conflict
+      ? { ...column, priority: Number.POSITIVE_INFINITY }
+      : column === newest
+        ? { ...column, priority: Number.MAX_VALUE }
+        : column,
   );
   const wide = new Set<number>();
   let free = available - count * widths.colour;
@@ -204,16 +277,34 @@ function chooseColumns(
     wide.add(index);
     free -= width - widths.colour;
   }
-  for (let index = length + 1; isLast && wide.size === columns.length && free >= widths.text; index += 1) {
-    columns.push({ index, width: widths.text, priority: 0 });
-    wide.add(index);
-    free -= widths.text;
-  }
-  return columns.map(({ index, width }, i) =>
-    wide.has(index)
-      ? { index, width: width + free / wide.size, label: `${index}` }
-      : { index, width: widths.colour, label: index < 10 || (i === 0 && index < 100) ? `${index}` : '' },
+  const chosen = columns.map((column) =>
+    wide.has(column.index) ? column : { ...column, width: widths.colour, isFlexible: false },
   );
+  const emptyCount = wide.size < columns.length ? 0 : Math.floor((free + widths.colour) / widths.text);
+  const empty = Array.from({ length: isLast ? Math.max(1, emptyCount) : 0 }, (_, i) => ({
+    index: length + 1 + i,
+    width: emptyCount > 0 ? widths.text : widths.colour,
+    isFlexible: emptyCount > 0,
+  }));
+  return stretch([...chosen, ...empty], width);
+}
+
+/** Makes the columns fill `available`. Only the flexible ones change, if there are any. */
+function stretch(
+  columns: readonly { readonly index: number; readonly width: number; readonly isFlexible: boolean }[],
+  available: number,
+): Column[] {
+  const flexible = columns.some(({ isFlexible }) => isFlexible)
+    ? columns.filter(({ isFlexible }) => isFlexible)
+    : columns;
+  const scale =
+    1 + (available - sum(columns.map(({ width }) => width))) / sum(flexible.map(({ width }) => width));
+  return columns.map((column, i) => {
+    const { index } = column;
+    const width = flexible.includes(column) ? column.width * scale : column.width;
+    const hasLabel = width > widths.colour || index < 10 || (i === 0 && index < 100);
+    return { index, width, label: hasLabel ? `${index}` : '' };
+  });
 }
 
 /** Returns the end of the longest log. One other node's log cannot push the rest out of view, however long it is said to be. */
@@ -227,55 +318,51 @@ function sum(numbers: readonly number[]): number {
 }
 
 /** Gives the columns their usual widths if they fit, and otherwise those of their texts. */
-function describeColumns(
-  rows: ClusterLogs['rows'],
-  indexes: readonly number[],
-  length: number,
-  available: number,
-) {
-  const usual = indexes.map((index) => describeColumn(rows, index, length));
+function describeColumns(rows: ClusterLogs['rows'], indexes: readonly number[], available: number) {
+  const usual = indexes.map((index) => describeColumn(rows, index, available));
   return sum(usual.map(({ width }) => width)) <= available
     ? usual
-    : indexes.map((index) => describeColumn(rows, index, length, true));
+    : indexes.map((index) => describeColumn(rows, index, available, true));
 }
 
-function describeColumn(rows: ClusterLogs['rows'], index: number, length: number, isTight = false) {
+function describeColumn(rows: ClusterLogs['rows'], index: number, available: number, isTight = false) {
   const cells = rows.map((row) => row.getCell(index));
+  const entries = cells.filter(({ text, isUnknown }) => text !== undefined && !isUnknown);
   const isOverwritten = cells.some(({ overwritten }) => overwritten !== undefined);
-  const differs = isOverwritten || new Set(cells.flatMap(({ tone }) => tone ?? [])).size > 1;
+  if (!isOverwritten && entries.length > 0 && entries.every(isMinor)) {
+    const textWidth = Math.max(...entries.map((cell) => estimateWidth(abbreviate(cell, 0).text ?? ''))) + 9;
+    const width = available < minWidthForMinorLabels ? widths.colour : Math.min(textWidth, widths.text);
+    return { index, width, priority: -1, isFlexible: false };
+  }
+  const differs = isOverwritten || new Set(entries.flatMap(({ tone }) => tone ?? [])).size > 1;
   const hasValue = cells.some(({ tone }) => typeof tone === 'number');
   const textWidth = Math.max(0, ...cells.map(({ text = '' }) => estimateWidth(text))) + 9;
   const isConflicting = cells.some((cell) => cell.isConflicting);
-  // A new leader's no-op would look like a gap without its text.
-  const isRecent = index > length - recentColumns && !cells.some((cell) => cell.memberChanges);
   const minWidth = isTight && !isConflicting ? widths.shortText : widths.text;
   const maxWidth = isConflicting || !hasValue ? widths.longText : widths.text;
   return {
     index,
     width: clamp(textWidth, minWidth, maxWidth) + (isOverwritten ? overwrittenWidth : 0),
-    priority: [hasValue || isRecent, differs, isConflicting, index === length].lastIndexOf(true),
+    priority: [true, differs, isConflicting].lastIndexOf(true),
+    isFlexible: true,
   };
 }
 
+/** Shortens the names. If there are more rows than `capacity`, the last one shows what the remaining logs have in common. */
 function fitRows(rows: readonly LogRow[], capacity: number): readonly LogRow[] {
-  const groups = new Map<string | number, { readonly row: LogRow; readonly size: number }>();
-  for (const [i, row] of rows.entries()) {
-    const key = rows.length <= capacity || row.isSelf ? i : JSON.stringify([row.cells, row.isCrashed]);
-    const { size = 0, row: first = row } = groups.get(key) ?? {};
-    groups.set(key, { row: first, size: size + 1 });
-  }
-  const all = [...groups.values()];
-  if (rows.length > capacity)
-    all.sort((a, b) => Number(b.row.isSelf ?? 0) - Number(a.row.isSelf ?? 0) || b.size - a.size);
-  const omitted = all.length > capacity ? sum(all.splice(capacity - 1).map(({ size }) => size)) : 0;
-  const named = all.map(({ row, size }) => {
-    const suffix = size > 1 ? ` +${size - 1}` : '';
+  const shown = rows.length <= capacity ? rows : rows.slice(0, capacity - 1);
+  const named = shown.map((row) => {
     const others = rows.flatMap((other) => (other === row ? [] : other.name));
-    return {
-      ...row,
-      name: fitName(row.name, others, nameWidth - (row.isSelf ? 16 : 4) - estimateWidth(suffix)) + suffix,
-    };
+    return { ...row, name: fitName(row.name, others, nameWidth - (row.isSelf ? 16 : 4)) };
   });
-  const unknown = rows[0]?.cells.map((): LogCell => ({ text: '⋯', tone: 'muted' })) ?? [];
-  return omitted === 0 ? named : [...named, { name: figureText.value.others(omitted), cells: unknown }];
+  const omitted = rows.slice(shown.length);
+  const common = omitted[0]?.cells.map(
+    (cell, i): LogCell =>
+      omitted.every(({ cells }) => JSON.stringify(cells[i]) === JSON.stringify(cell))
+        ? cell
+        : { text: '⋯', tone: 'muted', isUnknown: true },
+  );
+  return common === undefined
+    ? named
+    : [...named, { name: figureText.value.others(omitted.length), cells: common }];
 }

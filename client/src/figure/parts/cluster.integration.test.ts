@@ -12,6 +12,7 @@ import {
   measureClusterLogs,
 } from './cluster-logs.js';
 import { voteCount } from './details.js';
+import type { LogCell } from './logs.js';
 
 const phone = { x: 0, y: 0, width: 366, height: 320 };
 
@@ -99,12 +100,16 @@ function createRow(name: string, length: number) {
 }
 
 test('numbers a log from 1 without a gap, and keeps the text of its newest entries', () => {
-  const row = { name: 'Ada', length: 8, getCell: (index: number) => ({ text: `t${index} tea` }) };
+  const row = {
+    name: 'Ada',
+    length: 7,
+    getCell: (index: number) => (index > 7 ? {} : { text: `t${index} tea` }),
+  };
   const texts = listTexts(clusterLogs({ heading: 'index', rows: [row] }), {
     ...phone,
     height: measureClusterLogs(1),
   });
-  expect(texts.join(' ')).toBe('index 1 2 3 4 5 6 7 8 Ada t4 tea t5 tea t6 tea t7 tea t8 tea');
+  expect(texts.join(' ')).toBe('index 1 2 3 4 5 6 7 8 Ada t3 tea t4 tea t5 tea t6 tea t7 tea');
 });
 
 test('continues a long log below itself where there is space', () => {
@@ -116,13 +121,51 @@ test('reads only the end of a log of any reported length', () => {
   expect(listTexts(clusterLogs({ heading: '', rows: [createRow('Ada', 2 ** 40)] }))).toContain(`${2 ** 40}`);
 });
 
-test('merges equal logs if there are too many nodes, except for the viewer’s', () => {
-  const rows = Array.from({ length: 30 }, (_, i) => ({
-    ...createRow(`n${i}`, i < 20 ? 1 : 0),
-    isSelf: i === 7,
-  }));
-  const texts = listTexts(clusterLogs({ heading: '', rows }), { ...phone, height: measureClusterLogs(30) });
-  expect(texts.filter((text) => text.startsWith('n'))).toEqual(['n7', 'n0 +18', 'n20 +9']);
+test('gives every node a row of its own, and those that do not fit one row', () => {
+  const panel = clusterLogs({
+    heading: '',
+    rows: ['Ada', 'Jun', 'Kim', 'Lea'].map((name) => createRow(name, 1)),
+  });
+  const listRows = (count: number) =>
+    listTexts(panel, { ...phone, height: measureClusterLogs(count) }).filter((text) => /[a-z]/.test(text));
+  expect(listRows(4).join(' ')).toBe('Ada v1 Jun v1 Kim v1 Lea v1');
+  expect(listRows(3).join(' ')).toBe('Ada v1 Jun v1 2 more v1');
+});
+
+test('gives the commands the space, and labels the other entries only on a laptop', () => {
+  const log: readonly LogCell[] = [
+    { text: 't1 pizza', value: 'pizza', tone: 1 },
+    { text: 't2 no-op', kind: 'no-op' },
+    { text: 't2 config', kind: 'config', memberChanges: ['+ Lea'] },
+    { text: 'duplicate', isSkipped: true },
+    { text: 't2 tea', value: 'tea', tone: 2 },
+  ];
+  const row = { name: 'Ada', length: log.length, getCell: (index: number) => log[index - 1] ?? {} };
+  const listEntries = (width: number) =>
+    listTexts(clusterLogs({ heading: '', rows: [row] }), {
+      ...phone,
+      width,
+      height: measureClusterLogs(1),
+    }).filter((text) => /[a-z]/.test(text));
+  expect(listEntries(phone.width)).toEqual(['Ada', 't1 pizza', 't2 tea']);
+  expect(listEntries(470)).toEqual(['Ada', 't1 pizza', 'no-op', '+ Lea', 'duplicate', 't2 tea']);
+});
+
+test.each([0, 3, 4, 8, 40])('has space for nextIndex after %i entries', (length) => {
+  const row = { ...createRow('Jun', length), progress: { match: length, next: length + 1 } };
+  for (const height of [measureClusterLogs(1), phone.height]) {
+    const draw = (each: typeof row | ReturnType<typeof createRow>) =>
+      clusterLogs({ heading: '', rows: [each] }).draw({ ...phone, height });
+    const hasLegend = height === phone.height;
+    // Two marks, and the legend's two marks and three texts.
+    expect(draw(row).length - draw(createRow('Jun', length)).length).toBe(hasLegend ? 7 : 2);
+  }
+});
+
+test('marks matchIndex and nextIndex inside a column of several configuration entries', () => {
+  const getCell = (index: number) => (index > 4 ? {} : { memberChanges: [] });
+  const [row] = foldConfigurations([{ name: '', length: 4, getCell, progress: { match: 1, next: 3 } }]).rows;
+  expect(row?.getCell(1)).toMatchObject({ matchAt: 1 / 4, nextAt: 2.5 / 4 });
 });
 
 test('keeps an overwritten entry legible after later entries', () => {

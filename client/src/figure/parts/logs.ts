@@ -4,9 +4,12 @@ import {
   type Box,
   centreBox,
   drawBox,
+  drawCircle,
+  drawPath,
   drawText,
   getCentre,
   lineHeight,
+  type Point,
   type Shape,
   type Tone,
   truncate,
@@ -38,6 +41,9 @@ export type LogCell = {
   readonly isMarked?: boolean;
   /** The entry that was here before, drawn with a strikethrough. */
   readonly overwritten?: string | undefined;
+  /** Where to mark the leader's matchIndex and nextIndex for this node, as fractions of the cell's width. */
+  readonly matchAt?: number | undefined;
+  readonly nextAt?: number | undefined;
 };
 
 export type LogRow = {
@@ -105,15 +111,11 @@ export function logs(spec: Logs): Panel {
     ): readonly Shape[] => {
       const y = box.y + lineHeight + row * rowHeight + 1;
       const tone = isCrashed ? 'fault' : 'plain';
+      const getBox = (i: number): Box => ({ x: getX(i) + 2, y, width: getX(i + 1) - getX(i) - 4, height });
       return [
         ...drawDetail({ text: name, isBold: true, isBadge: isSelf, tone }, { x: box.x, y: y + height / 2 }),
-        ...headings.flatMap((_, i) =>
-          drawMarkedCell(
-            cells[i] ?? {},
-            { x: getX(i) + 2, y, width: getX(i + 1) - getX(i) - 4, height },
-            spec,
-          ),
-        ),
+        ...headings.flatMap((_, i) => drawMarkedCell(cells[i] ?? {}, getBox(i), spec)),
+        ...cells.flatMap((cell, i) => drawProgress(cell, getBox(i))),
         ...(note === undefined ? [] : drawDetail(note, { x: getX(headings.length) + 6, y: y + height / 2 })),
       ];
     };
@@ -174,6 +176,28 @@ function drawMarkedCell(cell: LogCell, box: Box, spec: Logs): readonly Shape[] {
   return [...drawCell(cell, box, spec), ...(cell.isMarked ? [drawBox(frame, 'thick', 'plain', 6)] : [])];
 }
 
+function drawProgress(
+  { matchAt, nextAt, text, overwritten }: LogCell,
+  { x, y, width, height }: Box,
+): readonly Shape[] {
+  const getX = (fraction: number): number => x - 2 + fraction * (width + 4);
+  const nextY = y + ((text ?? overwritten) === undefined ? height / 2 : height - 1);
+  return [
+    ...(matchAt === undefined ? [] : [drawMatchIndex({ x: getX(matchAt), y: y + height / 2 })]),
+    ...(nextAt === undefined ? [] : [drawNextIndex({ x: getX(nextAt), y: nextY })]),
+  ];
+}
+
+/** Draws the dot that follows the last entry that a leader knows a follower to have. */
+export function drawMatchIndex(centre: Point): Shape {
+  return drawCircle(centre, 2.4, 'solid');
+}
+
+/** Draws the arrow that points at the next entry that a leader will send to a follower. */
+export function drawNextIndex({ x, y }: Point): Shape {
+  return drawPath(`M${x} ${y + 4}v-8m-3 3l3-3l3 3`, 'line');
+}
+
 function drawCell(
   { text, tone = 1, isCommitted, isUnknown, isSkipped = false, overwritten, kind, isConflicting }: LogCell,
   box: Box,
@@ -188,9 +212,9 @@ function drawCell(
       { tone: widths === undefined ? 'fault' : 'muted', isStruck: true },
     );
   if (text === undefined)
-    return [drawBox(box, 'guide'), ...(overwritten === undefined ? [] : [struck(centre.y)])];
-  if (kind !== undefined && isCommitted && !isConflicting)
-    return [drawBox(box, 'line', tone), drawText(truncate(text, box.width), centre, { tone, isBold: true })];
+    return [drawBox(box, 'wash', 'muted'), ...(overwritten === undefined ? [] : [struck(centre.y)])];
+  if ((kind !== undefined || (isSkipped && !hasHistory)) && isCommitted && !isConflicting)
+    return [drawBox(box, 'tint', tone), drawText(truncate(text, box.width), centre, { tone })];
   const shapes = [
     drawBox(box, isCommitted ? 'solid' : isUnknown ? 'guide' : 'dashed', isSkipped ? 'muted' : tone),
     drawText(truncate(text, box.width), centre, {

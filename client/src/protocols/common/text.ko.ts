@@ -1,5 +1,5 @@
 import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { listFewNames, summarizeNames } from '../../ui/text/lists.ko.js';
+import { summarizeNames } from '../../ui/text/lists.ko.js';
 import { formatNumber } from '../../ui/text/sentence.js';
 import type { Copies, eventText, invariantsText, labelsText, quorumText, wordingText } from './text.js';
 
@@ -12,7 +12,6 @@ export const wording: typeof wordingText.value = {
   staleLeader: '이전 리더',
   epoch: '에포크',
   epochLabel: (epoch) => `에포크 ${epoch}`,
-  electedLabel: (node) => `${node} 리더`,
   noLeader: '리더가 없습니다.',
   groupLeader: (name, epoch) => `리더 ${name}, ${epoch}`,
   groupNoLeader: (epoch) => `리더 없음, ${epoch}`,
@@ -28,7 +27,6 @@ export const wording: typeof wordingText.value = {
   committedWhy: (copies, needed) =>
     `${holders(copies)} 저장했습니다. 정족수 ${needed}개를 채웠으므로 사라지지 않습니다.`,
   committedOnRetry: '이전 리더가 커밋하지 못해 새 리더에게 다시 보냈습니다.',
-  overwrittenLabel: (word) => `${word} 덮어쓰임`,
   overwritten: (node, word) =>
     `${node}의 로그에서 ${appendKoreanParticle(`“${word}”`, '이/가')} 덮어쓰였습니다.`,
   overwrittenWhy: '커밋되지 않은 엔트리여서 새 리더가 덮어썼습니다.',
@@ -41,22 +39,6 @@ export const wording: typeof wordingText.value = {
 };
 
 export const timelineEvents: typeof eventText.value = {
-  labels: {
-    crashed: (names) => `${listFewNames(names)} 다운`,
-    restarted: (node) => `${node} 재시작`,
-    silent: (names) => `${listFewNames(names)} 응답 없음`,
-    reconnected: (node) => `${node} 복귀`,
-    commands: (count) => `명령 ${formatNumber(count)}개`,
-    broadcasts: (count) => `브로드캐스트 ${formatNumber(count)}개`,
-    retried: (word) => `${word} 재시도`,
-    deduplicated: (word) => `${word} 중복 제거`,
-    equivocation: '모순된 메시지',
-    prepares: (node) => `${node} 준비 요청`,
-    proposes: (value) => `${value} 제안됨`,
-    bound: (value) => `${value} 이어받음`,
-    chosen: (value) => `${value} 선택됨`,
-    deliveredByAll: (text) => `${text} 전달 완료`,
-  },
   submitted: (author, word) =>
     `${author === null ? '내가' : appendKoreanParticle(author, '이/가')} ${appendKoreanParticle(`“${word}”`, '을/를')} 보냈습니다.`,
   prepares: (node) => `1단계: ${appendKoreanParticle(node, '이/가')} Prepare를 보냅니다.`,

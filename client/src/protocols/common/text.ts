@@ -1,5 +1,5 @@
 import { defineText } from '../../ui/text/language.js';
-import { listFewNames, summarizeNames } from '../../ui/text/lists.en.js';
+import { summarizeNames } from '../../ui/text/lists.en.js';
 import { formatCount, pluralize } from '../../ui/text/sentence.js';
 import { createInvariantTexts } from './invariant-text.js';
 
@@ -16,7 +16,6 @@ export const wordingText = defineText('wording', {
   staleLeader: 'stale leader',
   epoch: 'epoch',
   epochLabel: (epoch: number) => `epoch ${epoch}`,
-  electedLabel: (node: string) => `${node} leads`,
   noLeader: 'There is no leader.',
   groupLeader: (name: string, epoch: string) => `Leader ${name}, ${epoch}`,
   groupNoLeader: (epoch: string) => `No leader, ${epoch}`,
@@ -34,7 +33,6 @@ export const wordingText = defineText('wording', {
   committedWhy: (copies: Copies, needed: number) =>
     `It is in ${formatCopies(copies)} logs. A quorum of ${needed} makes it permanent.`,
   committedOnRetry: 'The old leader could not commit it, so it was resent to the new one.',
-  overwrittenLabel: (word: string) => `${word} overwritten`,
   overwritten: (node: string, word: string) => `“${word}” is overwritten in ${node}’s log.`,
   overwrittenWhy: 'That entry was uncommitted, so the new leader overwrote it.',
   ownCommitted: (word: string) => `Your “${word}” is committed.`,
@@ -45,25 +43,8 @@ export const wordingText = defineText('wording', {
   pauseAtVote: 'a candidate receives a vote',
 });
 
-/** Labels and sentences for timeline events. Callers pass names and commands already marked up. */
+/** Sentences for timeline events. Callers pass names and commands already marked up. */
 export const eventText = defineText('timelineEvents', {
-  labels: {
-    crashed: (names: readonly string[]) => `${listFewNames(names)} crashed`,
-    restarted: (node: string) => `${node} restarted`,
-    silent: (names: readonly string[]) => `${listFewNames(names)} not responding`,
-    reconnected: (node: string) => `${node} back`,
-    commands: (count: number) => formatCount(count, 'command'),
-    broadcasts: (count: number) => formatCount(count, 'broadcast'),
-    retried: (word: string) => `${word} retried`,
-    deduplicated: (word: string) => `${word} deduplicated`,
-    equivocation: 'equivocation',
-    prepares: (node: string) => `${node} prepares`,
-    proposes: (value: string) => `${value} proposed`,
-    bound: (value: string) => `${value} adopted`,
-    chosen: (value: string) => `${value} chosen`,
-    /** Short label for the timeline. */
-    deliveredByAll: (text: string) => `${text} delivered`,
-  },
   /** `author` is null for the user. */
   submitted: (author: string | null, word: string) => `${author ?? 'You'} submitted “${word}”.`,
   prepares: (node: string) => `Phase 1: ${node} sends Prepare.`,

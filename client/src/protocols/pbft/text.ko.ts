@@ -61,7 +61,6 @@ export const pbft: typeof pbftText.value = {
     epoch: '뷰',
     pauseAtVote: 'VIEW-CHANGE가 집계될 때',
     epochLabel: (epoch) => `뷰 ${epoch}`,
-    electedLabel: (node) => `${node} 프라이머리`,
     noLeader: '프라이머리가 없습니다.',
     groupLeader: (name, view) => `프라이머리 ${name}, ${view}`,
     groupNoLeader: (view) => `프라이머리 없음, ${view}`,

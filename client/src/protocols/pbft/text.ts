@@ -70,7 +70,6 @@ export const pbftText = defineText('pbft', {
     epoch: 'view',
     pauseAtVote: 'a VIEW-CHANGE is counted',
     epochLabel: (epoch) => `view ${epoch}`,
-    electedLabel: (node) => `primary ${node}`,
     noLeader: 'There is no primary.',
     groupLeader: (name, view) => `Primary ${name}, ${view}`,
     groupNoLeader: (view) => `No primary, ${view}`,

@@ -63,4 +63,5 @@ export const raftFigure: ProtocolFigure = {
   },
   getLog: (node, run) => getEntryLog(node, run, (term) => `t${term}`),
   getLogHeading: () => labelsText.value.headings.index,
+  marksProgress: true,
 };

@@ -40,7 +40,6 @@ export const zab: typeof zabText.value = {
   wording: {
     pauseAtVote: '예비 리더가 표나 ACK를 받을 때',
     epochLabel: (epoch) => (epoch === 0 ? '' : `에포크 ${epoch}`),
-    overwrittenLabel: (word) => `${word} 잘림`,
     overwritten: (node, word) =>
       `${node}의 히스토리에서 ${appendKoreanParticle(`“${word}”`, '을/를')} 잘라 냈습니다.`,
     overwrittenWhy: '커밋되지 않았고 새 리더의 히스토리에도 없는 트랜잭션입니다.',

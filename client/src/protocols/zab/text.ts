@@ -44,7 +44,6 @@ export const zabText = defineText('zab', {
   wording: {
     pauseAtVote: 'a prospective leader receives a vote or acknowledgement',
     epochLabel: (epoch) => (epoch === 0 ? '' : `epoch ${epoch}`),
-    overwrittenLabel: (word) => `${word} truncated`,
     overwritten: (node, word) => `“${word}” is truncated from ${node}’s history.`,
     overwrittenWhy: 'That transaction was uncommitted, and the new leader’s history does not contain it.',
   },

@@ -20,9 +20,9 @@ export function useIsNarrow(): boolean {
   return useMediaQuery(narrowQuery);
 }
 
-/** Returns whether the window is as large as a laptop's, and re-renders the component when that changes. */
+/** Returns whether the window has space for two columns, as a laptop's has, and re-renders the component when that changes. */
 export function useIsLarge(): boolean {
-  return useMediaQuery('(min-width: 1001px) and (min-height: 501px)');
+  return useMediaQuery('(min-width: 901px) and (min-height: 501px)');
 }
 
 /** Returns whether a media query matches, and re-renders the component when that changes. */

@@ -23,8 +23,3 @@ export function joinNames(names: readonly string[], conjunction = 'and'): string
 export function summarizeNames(names: readonly string[]): string {
   return names.length > maxNames ? `${names.length} nodes` : joinNames(names);
 }
-
-/** Joins up to two names for a short label. A longer list becomes a count. */
-export function listFewNames(names: readonly string[]): string {
-  return names.length > 2 ? `${names.length} nodes` : names.join(', ');
-}

@@ -14,8 +14,3 @@ const maxNames = 4;
 export function summarizeNames(names: readonly string[]): string {
   return names.length > maxNames ? `노드 ${names.length}개` : names.join(', ');
 }
-
-/** Joins up to two names for a short label. A longer list becomes a count. */
-export function listFewNames(names: readonly string[]): string {
-  return names.length > 2 ? `노드 ${names.length}개` : names.join(', ');
-}

@@ -15,7 +15,7 @@ import { useStores } from '../stores/index.js';
 import { getPresets } from '../stores/room.js';
 import { ActionButton } from './action.js';
 import { actionText } from './action.text.js';
-import { goToNow, isShowingNow, replaySlowly, stepBack, typeCommand } from './run-actions.js';
+import { goToNow, isShowingNow, stepBack, typeCommand } from './run-actions.js';
 import './action-bar.css';
 
 /** Number of buttons for values that fit on a phone. */
@@ -47,7 +47,6 @@ export function ActionBar({ lastButton }: Props) {
         <>
           <div>
             <ActionButton action={stepBack} />
-            <ActionButton action={replaySlowly} />
           </div>
           <div>
             <Slot name="pastActions" />

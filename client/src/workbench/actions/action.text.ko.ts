@@ -39,7 +39,7 @@ export const action: typeof actionText.value = {
   room: '방',
   setup: '준비',
   cluster: '클러스터',
-  panels: '메시지, 저장소, 안전성…',
+  panels: '이벤트, 저장소, 안전성…',
   protocol: (name) => `프로토콜: ${name}`,
   startOver: '처음부터 다시',
   erases: '모든 사람의 노드에서 데이터가 지워집니다.',

@@ -40,7 +40,7 @@ export const actionText = defineText('action', {
   room: 'Room',
   setup: 'Setup',
   cluster: 'Cluster',
-  panels: 'Messages, store and safety…',
+  panels: 'Events, store and safety…',
   protocol: (name: string) => `Protocol: ${name}`,
   startOver: 'Start over',
   erases: 'This erases every node’s data, for everyone.',

@@ -1,8 +1,6 @@
 import type { ClientApi } from '../../api/types.js';
 import { getProtocolKind, getRunId } from '../../cluster/cluster.js';
 import { findVotersWithClosedTabs } from '../../cluster/state/membership/tabs.js';
-import { computeReplayRange } from '../../cluster/state/timeline/replay-range.js';
-import type { ReplayRange } from '../../cluster/state/timeline/timeline-position.js';
 import { narrationText } from '../headline/text.js';
 import { safetyText } from '../safety/text.js';
 import type { Stores } from '../stores/index.js';
@@ -45,31 +43,6 @@ export const stepBack: Action = {
   disabledReason: (stores) =>
     getTimeline(stores).previousEventIndex() === null ? narrationText.value.nothingBefore : null,
   perform: (stores) => getTimeline(stores).stepBack(),
-};
-
-/** A speed at which individual messages can be followed by eye. */
-const readableSpeed = 1 / 40;
-
-/**
- * Returns the time range to replay, which leads up to the displayed timeline event. Returns null if there is
- * nothing to replay.
- */
-function getReplayRange({ viewStore }: Stores<'viewStore'>): ReplayRange | null {
-  const { narration, clock } = viewStore.timelineView.value;
-  const past = viewStore.past.shown.value;
-  const last = narration.events.findLastIndex(({ atMs }) => past === null || atMs <= past.clusterMs);
-  // A recording of a simulation runs at full speed, so its replay needs an explicit slowdown.
-  const speed = viewStore.isFinished ? Math.min(clock.speed, readableSpeed) : clock.speed;
-  return computeReplayRange(narration.events, last, speed);
-}
-
-export const replaySlowly: Action = {
-  label: () => narrationText.value.slowly,
-  disabledReason: (stores) => (getReplayRange(stores) === null ? narrationText.value.nothingBefore : null),
-  perform: (stores) => {
-    const range = getReplayRange(stores);
-    if (range !== null) getTimeline(stores).replay(range);
-  },
 };
 
 /** Returns whether this tab, and any projector that follows it, shows the present. */

@@ -9,30 +9,45 @@ import { messagesText } from '../text.js';
 /** The part of a run that the diagram shows: these nodes, up to this cluster time. */
 type Scope = { readonly nodes: readonly string[]; readonly untilMs: number };
 
-/** Enough messages to fill the diagram with all-to-all rounds of nine nodes. */
-const maxMessages = 400;
-/** The messages that are known to be routine. Most are, and classifying one can search the whole history. */
-const routine = new WeakSet<TrackedMessage>();
+/** Enough messages for one command under PBFT with nine nodes. */
+const maxMessages = 200;
+/** Whether each message is routine, as most are. Classifying one can search the whole history. */
+const routine = new WeakMap<TrackedMessage, boolean>();
 
-/** Returns the latest messages, without heartbeats and without the retransmissions that fail again or change nothing. */
-export function listRecentArrows(
-  { completed, flights, held, eventLog }: Pick<ViewState, 'completed' | 'flights' | 'held' | 'eventLog'>,
+type Messages = Pick<ViewState, 'completed' | 'flights' | 'held' | 'eventLog'>;
+type ToArrow = (message: TrackedMessage) => Arrow & { readonly isIdempotent?: boolean };
+
+/** Returns the latest messages other than routine traffic, newest first. Only a new message takes time to examine. */
+export function listNotableMessages(
+  { completed, flights, held }: Messages,
   { nodes, untilMs }: Scope,
-  toArrow: (message: TrackedMessage) => Arrow & { readonly isIdempotent?: boolean },
-): readonly TimedArrow[] {
-  const arrows: (TimedArrow & { readonly content: string | null })[] = [];
-  const restarts = eventLog.filter(({ code }) => code === 'restarted');
+  toArrow: ToArrow,
+): readonly TrackedMessage[] {
+  const notable: TrackedMessage[] = [];
   for (const message of [...completed, ...flights.values(), ...held.values()].reverse()) {
-    const { id, from, to, sentMs } = message;
-    if (arrows.length === maxMessages) break;
+    const { from, to, sentMs } = message;
+    if (notable.length === maxMessages) break;
     if (
-      routine.has(message) ||
+      routine.get(message) ||
       sentMs > untilMs ||
       from === to ||
       !nodes.includes(from) ||
       !nodes.includes(to)
     )
       continue;
+    if (!routine.has(message)) routine.set(message, toArrow(message).isFaint === true);
+    if (!routine.get(message)) notable.push(message);
+  }
+  return notable;
+}
+
+/** Returns the latest messages, without heartbeats and without the retransmissions that fail again or change nothing. */
+export function listRecentArrows(view: Messages, scope: Scope, toArrow: ToArrow): readonly TimedArrow[] {
+  const [{ held, eventLog }, { untilMs }] = [view, scope];
+  const arrows: (TimedArrow & { readonly content: string | null })[] = [];
+  const restarts = eventLog.filter(({ code }) => code === 'restarted');
+  for (const message of listNotableMessages(view, scope, toArrow)) {
+    const { id, from, to, sentMs } = message;
     const { isIdempotent, ...described } = toArrow(message);
     // A copy matters if a fault has touched it, or if its receiver may have forgotten the original.
     const isUntouched = !held.has(id) && message.reason !== 'forged' && message.appliedFaults.length === 0;
@@ -40,7 +55,7 @@ export function listRecentArrows(
     const content =
       isIdempotent && isUntouched ? JSON.stringify([from, to, incarnation, message.info]) : null;
     const arrow = { ...described, content, sentMs, endMs: Math.min(message.endMs ?? untilMs, untilMs) };
-    if (arrow.isFaint) routine.add(message);
+    if (arrow.isFaint) routine.set(message, true);
     else if (held.has(id)) arrows.push({ ...arrow, fate: 'held', tracked: undefined });
     // Unlike one in flight, a ready message has no moving marker.
     else

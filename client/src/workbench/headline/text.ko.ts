@@ -1,5 +1,5 @@
 import { appendKoreanParticle } from '../../ui/text/josa.js';
-import { listFewNames, summarizeNames } from '../../ui/text/lists.ko.js';
+import { summarizeNames } from '../../ui/text/lists.ko.js';
 import { formatNumber } from '../../ui/text/sentence.js';
 import type { causeText, narrationText, ownCommandText } from './text.js';
 
@@ -10,19 +10,9 @@ export const narration: typeof narrationText.value = {
   now: '현재',
   past: '과거',
   projectorShowsPast: '프로젝터에 과거 시점이 표시되고 있습니다.',
-  earlier: (count) => `이전 이벤트 ${formatNumber(count)}개`,
-  later: (count) => `이후 ${formatNumber(count)}개`,
   before: '뒤로',
   nothingBefore: '아직 이벤트가 없습니다.',
   isNow: '현재 시점입니다.',
-  slowly: '천천히 다시 보기',
-  timeline: {
-    partitioned: (names) => `파티션: ${listFewNames(names)}`,
-    parts: (count) => `파티션 ${count}개`,
-    link: (from, to, isBoth) => `${from} ${isBoth ? '↔' : '→'} ${to} 끊김`,
-    links: '일부 링크 끊김',
-    connected: '네트워크 복구',
-  },
   // The formal endings -습니다 and -ㅂ니다 become the connective -는데도.
   despite: (cause, outcome) =>
     `${cause

@@ -1,6 +1,6 @@
 import { defineText } from '../../ui/text/language.js';
-import { listFewNames, summarizeNames } from '../../ui/text/lists.en.js';
-import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
+import { summarizeNames } from '../../ui/text/lists.en.js';
+import { formatNumber, pluralize } from '../../ui/text/sentence.js';
 
 /**
  * Sentences that narrate a run of a replicated log protocol. Callers pass node names and commands
@@ -13,20 +13,9 @@ export const narrationText = defineText('narration', {
   now: 'now',
   past: 'past',
   projectorShowsPast: 'The projector is showing the past.',
-  earlier: (count: number) => formatCount(count, 'earlier event'),
-  later: (count: number) => `${formatNumber(count)} later`,
   before: 'Back',
   nothingBefore: 'Nothing has happened yet.',
   isNow: 'You are viewing the present.',
-  slowly: 'Replay slowly',
-  /** Short labels for timeline events. */
-  timeline: {
-    partitioned: (names: readonly string[]) => `partition: ${listFewNames(names)}`,
-    parts: (count: number) => `${count} partitions`,
-    link: (from: string, to: string, isBoth: boolean) => `${from} ${isBoth ? '↔' : '→'} ${to} cut`,
-    links: 'links cut',
-    connected: 'network healed',
-  },
   /** Joins a fault with the sentence that shows that it has done no harm. A marked-up name keeps its capital. */
   despite: (cause: string, outcome: string) =>
     `${cause.slice(0, -1)}, but ${outcome.charAt(0).toLowerCase()}${outcome.slice(1)}`,

@@ -1,9 +1,16 @@
+import type { ComponentChildren } from 'preact';
+import { useContext } from 'preact/hooks';
 import { Tabs } from '../../ui/Tabs.js';
-import { MessagesPanel } from '../events/MessagesPanel.js';
-import { LogsPicture } from '../picture/ClusterPicture.js';
+import { EventsPanel } from '../events/EventsPanel.js';
+import { MessagesDiagram } from '../events/MessagesDiagram.js';
+import { SoFar } from '../history/SoFar.js';
+import { historyText } from '../history/text.js';
+import { Inspector } from '../inspector/Inspector.js';
+import { LogsPicture } from '../picture/LogsPicture.js';
+import { StartingMembers } from '../picture/use-picture.js';
 import { InvariantsPanel, InvariantsStatus } from '../safety/InvariantsPanel.js';
 import { useStores } from '../stores/index.js';
-import { panelsText } from '../text.js';
+import { panelsText, pictureText } from '../text.js';
 import './panels.css';
 import { Button } from '../../ui/Button.js';
 import { useIsLarge } from '../../ui/hooks/media-queries.js';
@@ -46,39 +53,77 @@ function StorePanel() {
   );
 }
 
-const panelNames = ['logs', 'messages', 'store', 'safety'] as const;
-const contents = { logs: LogsPicture, messages: MessagesPanel, store: StorePanel, safety: InvariantsPanel };
-
-/** Returns the panel with this name, or the logs. The name may come from storage or from another tab. */
-function findPanel(name: string | null | undefined) {
-  return panelNames.find((each) => each === name) ?? 'logs';
+/** The sequence diagram and "So far". A projector has the logs in place of the list, and a phone has only the list. */
+function HistoryPanel() {
+  const { isProjector } = useStores().navigation;
+  const isLarge = useIsLarge();
+  const isStarting = useContext(StartingMembers) !== undefined;
+  if (isProjector) return <LogsPicture />;
+  return (
+    <>
+      {isLarge && <MessagesDiagram />}
+      {!isStarting && <SoFar />}
+    </>
+  );
 }
 
-/** The selected panel, below the tabs that select it. */
+const panelNames = ['history', 'events', 'store', 'safety'] as const;
+const contents = { history: HistoryPanel, events: EventsPanel, store: StorePanel, safety: InvariantsPanel };
+
+/** Returns the panel with this name, or the first. The name may come from storage or from another tab. */
+function findPanel(name: string | null | undefined) {
+  return panelNames.find((each) => each === name) ?? 'history';
+}
+
+/** The column beside the nodes: its children, the logs, and the selected panel or the inspector. */
+export function SideColumn({ children }: { readonly children: ComponentChildren }) {
+  const { navigation, selection } = useStores();
+  return (
+    <div class="panels side-column">
+      {children}
+      <h2>{pictureText.value.logs}</h2>
+      <LogsPicture />
+      {selection.inspected.value === null ? <PanelContent name={navigation.panel.value} /> : <Inspector />}
+    </div>
+  );
+}
+
+/** The selected panel below the tabs that select it, for a dialog. */
 export function Panels() {
-  const { navigation } = useStores();
-  const text = panelsText.value;
-  const shown = findPanel(navigation.panel.value);
   return (
     <div class="panels">
-      <header>
-        <Tabs
-          label={text.choose}
-          of={panelNames.map((name) => [name, text.names[name]])}
-          shown={shown}
-          show={(name) => navigation.showPanel(name)}
-        />
-        <InvariantsStatus />
-      </header>
-      <PanelContent name={shown} />
+      <PanelTabs />
+      <PanelContent name={useStores().navigation.panel.value} />
+    </div>
+  );
+}
+
+export function PanelTabs() {
+  const { navigation, selection } = useStores();
+  const text = panelsText.value;
+  const names = { ...text.names, history: historyText.value.title };
+  const show = (name: string): void => {
+    selection.inspect(null);
+    navigation.showPanel(name);
+  };
+  return (
+    <div class="panel-tabs">
+      <Tabs
+        label={text.choose}
+        of={panelNames.map((name) => [name, names[name]])}
+        shown={findPanel(navigation.panel.value)}
+        show={show}
+      />
+      <InvariantsStatus />
     </div>
   );
 }
 
 export function PanelContent({ name }: { readonly name: string | null | undefined }) {
-  const Content = contents[findPanel(name)];
+  const panel = findPanel(name);
+  const Content = contents[panel];
   return (
-    <div class="panel-content">
+    <div class="panel-content" data-panel={panel}>
       <Content />
     </div>
   );

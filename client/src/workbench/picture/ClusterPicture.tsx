@@ -1,10 +1,9 @@
 import { createContext } from 'preact';
 import { useContext, useLayoutEffect, useReducer } from 'preact/hooks';
 import { FigureView } from '../../figure/FigureView.js';
-import type { Panel, Places } from '../../figure/figure.js';
+import type { Places } from '../../figure/figure.js';
 import { foldConfigurations, type LogSource } from '../../figure/parts/cluster-logs.js';
 import type { SelectHandler } from '../../figure/ShapeView.js';
-import { fontSize } from '../../figure/shapes.js';
 import { figureText } from '../../figure/text.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { byzantineStateText, pictureText } from '../text.js';
@@ -12,7 +11,7 @@ import { Motion } from './Motion.js';
 import { type Picture, usePicture } from './use-picture.js';
 import './picture.css';
 
-const preferredSizes = { nodes: { width: 400, height: 350 }, logs: { width: 430, height: 230 } };
+const preferredSize = { width: 400, height: 350 };
 /** Number of each log's newest entries that a screen reader gets. */
 const maxSpokenEntries = 12;
 
@@ -34,31 +33,12 @@ export function NodesPicture({ onSelect }: { readonly onSelect?: SelectHandler |
       <FigureView
         getFigure={() => [panel]}
         label={pictureText.value.nodes}
-        preferredSize={preferredSizes.nodes}
+        preferredSize={preferredSize}
         onSelect={picture.isStarting ? undefined : onSelect}
         renderMotion={(shapes, scale) => <Motion {...{ shapes, scale }} />}
       />
       {!picture.isStarting && <ClusterTable picture={picture} />}
     </section>
-  );
-}
-
-/** Draws the nodes' logs, or the given table in their place. */
-export function LogsPicture({ table }: { readonly table?: Panel | undefined }) {
-  const picture = usePicture();
-  const panel = table ?? picture.drawLogs();
-  return (
-    <div
-      class="logs-picture"
-      style={{ minHeight: `${(panel.minSize.height + 1) / fontSize}em` }}
-      aria-hidden="true"
-    >
-      <FigureView
-        getFigure={() => [panel]}
-        label={pictureText.value.logs}
-        preferredSize={preferredSizes.logs}
-      />
-    </div>
   );
 }
 

@@ -45,3 +45,24 @@ test('a configuration entry names the node that it removes or adds', async () =>
   const name = other.stores.roster.nameOf(student.id);
   expect(texts.filter((text) => text?.includes(name))).toEqual([`− ${name}`, `+ ${name}`]);
 });
+
+test('the logs show the matchIndex and nextIndex of a Raft leader until it crashes', async () => {
+  const { sim, quorate, leader, student, other, pass } = await openPhones('raft', 1 / 4);
+  const readProgress = (id: string) => {
+    const { members, rows } = getPicture(other.stores);
+    return rows[members.findIndex((member) => member.id === id)]?.progress;
+  };
+  leader.stores.commands.sendMessage('pizza');
+  await pass(1_500);
+  const match = readProgress(other.id)?.match ?? 0;
+  expect(getPicture(other.stores).rows.map(({ length }) => length)).toEqual([match, match, match, match]);
+  await sim.waitFor(quorate.crash(student.id));
+  leader.stores.commands.sendMessage('tea');
+  await pass(1_500);
+  expect(readProgress(other.id)).toEqual({ match: match + 1, next: match + 2 });
+  expect(readProgress(student.id)?.match).toBe(match);
+  expect(readProgress(leader.id)).toBeUndefined();
+  await sim.waitFor(quorate.crash(leader.id));
+  await pass(1_500);
+  expect(readProgress(other.id)).toBeUndefined();
+});

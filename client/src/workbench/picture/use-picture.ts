@@ -1,3 +1,4 @@
+import { getOwn } from '@quorate/protocols/core';
 import { slowMotionTransitMs } from '@quorate/runtime';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
@@ -13,7 +14,7 @@ import { getDisplayedRun, getRunProtocol } from '../run-protocol.js';
 import { findAgreementViolation } from '../safety/displayed-safety.js';
 import { type Stores, useStores } from '../stores/index.js';
 import { pictureText } from '../text.js';
-import { findReport, type PictureSource, toActor } from './actors.js';
+import { findReport, isResponding, type PictureSource, toActor } from './actors.js';
 import { listArrows, toArrow } from './arrows.js';
 import { listLinks } from './links.js';
 
@@ -57,6 +58,7 @@ export function getPicture(stores: Stores, starting?: readonly Member[]) {
     ...(starting && { members: starting, isStarting: true, state: emptyViewState(null), faults: [] }),
   };
   const { members, figure, state } = source;
+  const leader = figure.marksProgress ? findNewestLeader(members) : undefined;
   const logs = members.map((member) => {
     const report = findReport(member);
     const log: LogSource = report
@@ -64,7 +66,14 @@ export function getPicture(stores: Stores, starting?: readonly Member[]) {
       : source.isStarting || member.membershipRole === 'newcomer'
         ? emptyLog
         : unknownLog;
-    return { ...log, name: member.name, isSelf: member.isSelf, isCrashed: member.look === 'crashed' };
+    const progress = getOwn(leader?.node?.observation?.progress ?? {}, member.id);
+    return {
+      ...log,
+      progress,
+      name: member.name,
+      isSelf: member.isSelf,
+      isCrashed: member.look === 'crashed',
+    };
   });
   const rows = source.isAgreementViolated ? markConflicts(logs) : logs;
   const actors = [
@@ -74,6 +83,7 @@ export function getPicture(stores: Stores, starting?: readonly Member[]) {
   const isLive = !state.clock.paused && stores.viewStore.past.shown.value === null;
   return {
     isStarting: source.isStarting,
+    state,
     members,
     actors,
     rows,
@@ -95,7 +105,12 @@ export function getPicture(stores: Stores, starting?: readonly Member[]) {
     },
     drawLogs: (): Panel =>
       withFooter(
-        clusterLogs({ rows, heading: figure.getLogHeading(), columns: figure.getLogColumns?.() }),
+        clusterLogs({
+          rows,
+          leader: leader?.name,
+          heading: figure.getLogHeading(),
+          columns: figure.getLogColumns?.(),
+        }),
         figure.getFooter?.(source),
       ),
   };
@@ -105,6 +120,14 @@ export function getPicture(stores: Stores, starting?: readonly Member[]) {
 function showConflict(actor: ClusterActor, { length, getCell }: LogSource = emptyLog): ClusterActor {
   const { isConflicting, value, tone } = getCell(Math.max(1, length));
   return isConflicting ? { ...actor, value, tone, isTentative: false } : actor;
+}
+
+/** Returns the responding leader with the highest term. Only a leader reports `progress`. */
+function findNewestLeader(members: readonly Member[]): Member | undefined {
+  const getEpoch = ({ node }: Member): number => node?.observation?.epoch ?? 0;
+  return members
+    .filter((member) => isResponding(member) && findReport(member)?.observation.progress !== undefined)
+    .sort((a, b) => getEpoch(b) - getEpoch(a))[0];
 }
 
 function getSource(stores: Stores): PictureSource {

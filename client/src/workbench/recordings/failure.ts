@@ -13,7 +13,7 @@ export function showFailure(stores: Stores): void {
   const timeline = getTimeline(stores);
   const failureMs = findFailureTime(viewStore);
   timeline.showTime(failureMs ?? viewStore.liveMs());
-  if (failureMs !== null) navigation.panel.value = 'messages';
+  if (failureMs !== null) navigation.panel.value = 'events';
 }
 
 /** Replays the lead-up to the recorded failure in slow motion. */

@@ -25,5 +25,5 @@ test('opens a recorded failure on the panel with the messages that led to it', a
   });
   const loader = new RecordingLoader();
   expect(await loader.open(new File([lines.join('\n')], 'run.jsonl'))).toBe(true);
-  expect(loader.stores.value.navigation.panel.value).toBe('messages');
+  expect(loader.stores.value.navigation.panel.value).toBe('events');
 });

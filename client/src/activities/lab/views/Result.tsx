@@ -1,10 +1,8 @@
 import { getOwn } from '@quorate/protocols/core';
 import { useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
-import { useIsLarge } from '../../../ui/hooks/media-queries.js';
 import { formatRoute } from '../../../ui/platform/routes.js';
-import { ActionButton } from '../../../workbench/actions/action.js';
-import { isShowingNow, replaySlowly } from '../../../workbench/actions/run-actions.js';
+import { isShowingNow } from '../../../workbench/actions/run-actions.js';
 import { ClusterView } from '../../../workbench/ClusterView.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { getTimeline } from '../../../workbench/stores/timeline.js';
@@ -23,7 +21,6 @@ export function Result({ view }: LabViewProps) {
   const { driver, progress, round } = view;
   const [isExperimenting, setExperimenting] = useState(false);
   const stores = useStores();
-  const isLarge = useIsLarge();
   const outcome = findOutcome(driver.lab, progress);
   if (outcome === undefined) return <UnknownRound />;
   const { isSolved, verdict } = outcome;
@@ -58,7 +55,6 @@ export function Result({ view }: LabViewProps) {
         <>
           {isSolved && <Feedback view={view} />}
           <Proceed view={view}>
-            {isLive && !isLarge && <ActionButton action={replaySlowly} />}
             {isLive ? (
               <Button onClick={() => setExperimenting(true)}>{text.experiment}</Button>
             ) : (

@@ -46,7 +46,7 @@ test('counts a commit that is reported late with those that followed it, instead
   });
   const reported = [commit(1), commit(3), crash('n1', 4), commit(5), commit(2), commit(4)];
   expect(reported.reduce<readonly TimelineEvent[]>(appendTimelineEvent, [])).toEqual([
-    commit(3, 3),
+    { ...commit(3, 3), earlier: [expect.objectContaining({ atMs: 1 })] },
     crash('n1', 4),
     commit(5, 2),
   ]);

@@ -24,8 +24,13 @@ export type TimelineEvent = EventTime &
     | { readonly kind: 'restarted'; readonly node: NodeId; readonly isReconnection?: true }
     /** The set of disconnected network links changed. `links` is the new set. */
     | { readonly kind: 'cut'; readonly links: CutLinks }
-    /** `count` consecutive entries were committed, of which `entry` is the last. */
-    | { readonly kind: 'committed'; readonly entry: CommandLogEntry; readonly count: number }
+    /** `count` consecutive entries were committed, of which `entry` is the last. `earlier` has the few before it. */
+    | {
+        readonly kind: 'committed';
+        readonly entry: CommandLogEntry;
+        readonly count: number;
+        readonly earlier?: readonly { readonly entry: CommandLogEntry; readonly atMs: number }[];
+      }
     /** `node` discarded an uncommitted entry, which another entry has replaced or will replace. */
     | { readonly kind: 'overwritten'; readonly entry: CommandLogEntry; readonly node: NodeId }
     /** A client sent a command again, and a leader appended it as the new `entry`. */
@@ -57,6 +62,7 @@ export type TimelineEvent = EventTime &
 
 /** Maximum number of timeline events to keep, which is enough for a one-hour class. */
 const maxTimelineEvents = 400;
+const maxEarlierCommits = 5;
 
 /** Crashes or cuts that are less than this far apart, in real-time ms, are merged into one timeline event. */
 const simultaneousMs = 1_000;
@@ -76,10 +82,13 @@ export function appendTimelineEvent(
     if (later?.kind === 'committed')
       return events.with(events.indexOf(later), { ...later, count: later.count + event.count });
   }
-  if (
-    (event.kind === 'committed' && last?.kind === 'committed') ||
-    (event.kind === 'broadcast' && last?.kind === 'broadcast')
-  )
+  if (event.kind === 'committed' && last?.kind === 'committed') {
+    const earlier = [...(last.earlier ?? []), { entry: last.entry, atMs: last.atMs }].slice(
+      -maxEarlierCommits,
+    );
+    return events.with(-1, { ...event, count: last.count + event.count, earlier });
+  }
+  if (event.kind === 'broadcast' && last?.kind === 'broadcast')
     return [...events.slice(0, -1), { ...event, count: last.count + event.count }];
   // Sort the nodes, because each page learns of simultaneous crashes in a different order.
   if (event.kind === 'crashed' && last?.kind === 'crashed' && event.seenMs - last.seenMs < simultaneousMs) {

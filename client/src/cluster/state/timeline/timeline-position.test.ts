@@ -25,18 +25,15 @@ test('spaces timeline events evenly and places the present after the last event'
     ).toBeCloseTo(place, 0);
 });
 
-test('the replay of a timeline event covers the time since the previous event and lasts between 4 and 15 seconds', () => {
-  expect(computeReplayRange(events, 2, 1)).toEqual({
-    fromMs: 101,
-    toMs: 900 + simultaneousEventToleranceMs,
-    durationMs: 4_000,
-  });
+test('a replay covers the part of a period around its event, and lasts between 4 and 15 seconds', () => {
+  const leadUp = { sinceMs: 101, atMs: 900, untilMs: 900 };
+  const toMs = 900 + simultaneousEventToleranceMs;
+  expect(computeReplayRange(leadUp, 1)).toEqual({ fromMs: 101, toMs, durationMs: 4_000 });
   // At one twentieth of real speed, this interval originally took sixteen seconds.
-  const slow = computeReplayRange(events, 2, 1 / 20);
-  expect(slow?.toMs).toBe(900 + simultaneousEventToleranceMs);
-  expect(slow?.fromMs).toBe(525);
-  expect(slow?.durationMs).toBeCloseTo(15_000, -2);
-  expect(computeReplayRange(events, 3, 1)).toBeNull();
+  const slow = computeReplayRange(leadUp, 1 / 20);
+  expect(slow).toMatchObject({ fromMs: 525, toMs });
+  expect(slow.durationMs).toBeCloseTo(15_000, -2);
+  expect(computeReplayRange({ sinceMs: 525, atMs: 530, untilMs: 5_000 }, 1 / 20)).toEqual(slow);
 });
 
 test('the timeline shows two leaders until the old one steps down, and no leader after the leader crashes', () => {

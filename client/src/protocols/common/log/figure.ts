@@ -126,6 +126,7 @@ export function getEntryLog(
           text: labelsText.value.duplicate,
           value: undefined,
           tone: 'muted',
+          isSkipped: true,
         }),
       overwritten: lost?.text === command ? undefined : lost?.text,
     };

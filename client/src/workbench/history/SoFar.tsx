@@ -1,0 +1,98 @@
+import { computed, useComputed, useSignal } from '@preact/signals';
+import { useMemo } from 'preact/hooks';
+import type { ReplayRange } from '../../cluster/state/timeline/timeline-position.js';
+import { getValueTone } from '../../figure/value-tone.js';
+import { Button } from '../../ui/Button.js';
+import { HistoryIcon } from '../../ui/icons.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { getEpochColourCssVar } from '../../ui/theme.js';
+import { useStores } from '../stores/index.js';
+import { getTimeline } from '../stores/timeline.js';
+import { getReplayRange, isStored, listOutcomes, type Outcome } from './outcomes.js';
+import { historyText } from './text.js';
+import './so-far.css';
+
+/** Lists the run's earlier outcomes, newest first. Selecting one replays it slowly on this screen. */
+export function SoFar() {
+  const stores = useStores();
+  const { viewStore, navigation } = stores;
+  const text = historyText.value;
+  const replayed = useSignal<(ReplayRange & { readonly key: string }) | null>(null);
+  const current = useComputed(() => {
+    const [range, shownMs] = [replayed.value, viewStore.past.shown.value?.clusterMs ?? Number.NaN];
+    return range !== null && shownMs >= range.fromMs && shownMs <= range.toMs + 1 ? range.key : null;
+  }).value;
+  const outcomes = useOutcomes();
+  const replay = (outcome: Outcome): void => {
+    const range = getReplayRange(stores, outcome);
+    replayed.value = { ...range, key: getKey(outcome) };
+    navigation.overlay.value = null;
+    getTimeline(stores).replay(range);
+  };
+  const lines = outcomes.toReversed().map((outcome) => {
+    const key = getKey(outcome);
+    const sentence = <Sentence text={outcome.text} quote={colourValue} />;
+    return (
+      <li key={key}>
+        {isStored(stores, outcome) ? (
+          <button type="button" aria-current={key === current} onClick={() => replay(outcome)}>
+            {sentence}
+          </button>
+        ) : (
+          <p>{sentence}</p>
+        )}
+      </li>
+    );
+  });
+  return (
+    <section class="so-far" aria-label={text.title}>
+      <h2>
+        {text.title}
+        {lines.length > 0 && <small> · {text.hint}</small>}
+      </h2>
+      {lines.length === 0 ? <p class="muted">{text.empty}</p> : <ol>{lines}</ol>}
+    </section>
+  );
+}
+
+/** Returns the outcomes. Most updates of the view state change none, and cause no render. */
+function useOutcomes(): readonly Outcome[] {
+  const stores = useStores();
+  return useMemo(() => {
+    const { timelineView } = stores.viewStore;
+    const events = computed(() => timelineView.value.narration.events);
+    // Whether an outage was only silence can become known after its event.
+    const kinds = computed(() =>
+      [...timelineView.value.narration.nodeTable.values()].map(({ kind }) => kind).join(),
+    );
+    return computed(() => {
+      void [events.value, kinds.value];
+      return listOutcomes(stores);
+    });
+  }, [stores]).value;
+}
+
+function getKey({ atMs, text }: Outcome): string {
+  return `${atMs} ${text}`;
+}
+
+function colourValue(value: string) {
+  return <span style={{ color: getEpochColourCssVar(getValueTone(value)) }}>{value}</span>;
+}
+
+/** Opens "So far" on a screen that has no space for it beside the picture. */
+export function SoFarButton() {
+  const { navigation } = useStores();
+  const open = (): void => {
+    navigation.showPanel('history');
+    navigation.overlay.value = 'panels';
+  };
+  return (
+    <span class="so-far-button">
+      <Button kind="quiet" onClick={open}>
+        <HistoryIcon />
+        {historyText.value.title}
+      </Button>
+    </span>
+  );
+}

@@ -1,0 +1,32 @@
+import { defineText } from '../../ui/text/language.js';
+import { summarizeNames } from '../../ui/text/lists.en.js';
+import { formatCount } from '../../ui/text/sentence.js';
+
+/** The list of a run's earlier outcomes. Callers pass names and commands already marked up. */
+export const historyText = defineText('history', {
+  title: 'So far',
+  hint: 'select a line to replay it',
+  empty: 'Nothing has happened yet.',
+  elected: (node: string, leader: string, epoch: string) => `${node} became the ${leader} of ${epoch}.`,
+  crashed: (names: readonly string[]) => `${summarizeNames(names)} crashed.`,
+  silent: (names: readonly string[]) => `${summarizeNames(names)} stopped responding.`,
+  restarted: (node: string) => `${node} restarted.`,
+  reconnected: (node: string) => `${node} came back.`,
+  partitioned: (names: readonly string[]) =>
+    `A partition separated ${summarizeNames(names)} from the others.`,
+  parts: (count: number) => `The network split into ${count} partitions.`,
+  link: (from: string, to: string) => `The link between ${from} and ${to} was cut.`,
+  oneWay: (from: string, to: string) => `The link from ${from} to ${to} was cut.`,
+  links: 'Some links were cut.',
+  healed: 'The network healed.',
+  commands: (count: number) => `The cluster decided on ${formatCount(count, 'command')}.`,
+  retried: (word: string) => `“${word}” was sent again.`,
+  deduplicated: (word: string) => `The second “${word}” was skipped as a duplicate.`,
+  equivocation: (leader: string) => `The ${leader} lied: it sent conflicting proposals.`,
+  prepared: (node: string, epoch: string) => `${node} sent Prepare for ${epoch}.`,
+  proposed: (node: string, value: string) => `${node} proposed “${value}”.`,
+  bound: (node: string, value: string) => `${node} had to propose “${value}”, which was already accepted.`,
+  broadcast: (node: string, text: string) => `${node} broadcast “${text}”.`,
+  broadcasts: (count: number) => `${formatCount(count, 'message')} were broadcast.`,
+  deliveredByAll: (text: string) => `Every running node delivered “${text}”.`,
+});

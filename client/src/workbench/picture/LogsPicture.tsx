@@ -1,0 +1,51 @@
+import { useMemo } from 'preact/hooks';
+import { FigureView, maxFontSizeRem } from '../../figure/FigureView.js';
+import type { Panel } from '../../figure/figure.js';
+import { measureOptionalHeight } from '../../figure/parts/cluster-logs.js';
+import { logRowHeight } from '../../figure/parts/logs.js';
+import { fontSize } from '../../figure/shapes.js';
+import { pictureText } from '../text.js';
+import { type Picture, usePicture } from './use-picture.js';
+import './logs-picture.css';
+
+/** The width, in figure units, beyond which the logs and the sequence diagram are magnified. */
+export const sideFigureWidth = 470;
+/** Number of rows that stay in view where space is short. The half row shows that the others can be scrolled. */
+const minVisibleRows = 5.5;
+
+/** Returns the CSS height of a figure in the side column, whose width decides how much the figure is magnified. */
+export function formatSideHeight(height: number): string {
+  const em = height / fontSize;
+  return `clamp(${em}em, ${(100 * height) / sideFigureWidth}cqw, ${em * maxFontSizeRem}rem)`;
+}
+
+/** Draws the nodes' logs, or the given table in their place. */
+export function LogsPicture({ table }: { readonly table?: Panel | undefined }) {
+  const picture = usePicture();
+  const panel = table ?? picture.drawLogs();
+  const rowCount = table === undefined ? picture.rows.length : 0;
+  const height = panel.minSize.height + 1;
+  const roomyHeight = height + measureOptionalHeight(rowCount);
+  const preferredSize = useMemo(() => ({ width: sideFigureWidth, height: roomyHeight }), [roomyHeight]);
+  const style = {
+    '--all-rows': `${height / fontSize}em`,
+    '--visible-rows': `${(height - Math.max(0, rowCount - minVisibleRows) * logRowHeight) / fontSize}em`,
+    '--roomy-height': formatSideHeight(roomyHeight),
+  };
+  return (
+    <div class="logs-picture" style={style}>
+      <div aria-hidden="true">
+        <FigureView getFigure={() => [panel]} label={pictureText.value.logs} preferredSize={preferredSize} />
+      </div>
+      {table === undefined && <ProgressDescription rows={picture.rows} />}
+    </div>
+  );
+}
+
+/** Says what the marks of matchIndex and nextIndex show, for a screen reader. */
+function ProgressDescription({ rows }: Pick<Picture, 'rows'>) {
+  const lines = rows.flatMap(({ name, progress }) =>
+    progress === undefined ? [] : `${name}: matchIndex ${progress.match}, nextIndex ${progress.next}`,
+  );
+  return lines.length === 0 ? null : <p class="visually-hidden">{lines.join('; ')}</p>;
+}
