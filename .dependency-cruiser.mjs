@@ -56,7 +56,7 @@ const layers = {
     ['curriculum.ts', 'polls'],
     ['lesson', 'lab'],
     ['groups'],
-    ['end-activity'],
+    ['end-activity', 'try-next'],
     ['plans'],
     ['lesson-page'],
   ],

@@ -76,7 +76,7 @@ test('a friend sees the name form, one joining page and the cluster, although a 
   expect([...pages]).toEqual(['Joining']);
 });
 
-test('a phone is offered no second tab, and its hint ends when a friend joins', async ({
+test('a phone is offered no second tab, and its suggestion to invite ends when a friend joins', async ({
   page,
   context,
   server,
@@ -84,8 +84,8 @@ test('a phone is offered no second tab, and its hint ends when a friend joins', 
   const { link } = await startCluster(page, server.url);
   await page.evaluate(() => window.quorate.speed.set(1 / 8));
   await getActionBar(page).getByRole('button', { name: 'pizza' }).click();
-  const hint = page.getByText(/^Next, /);
-  await expect(hint).toContainText('press Invite', patiently);
+  const hint = page.getByText('Invite your friends.');
+  await expect(hint).toBeVisible(patiently);
   await getNode(page, 'Iris').press('Enter');
   await expect(page.getByRole('button', { name: 'Inspect' })).toBeVisible();
   await expect(page.getByRole('button', { name: /to a tab/ })).toHaveCount(0);

@@ -147,14 +147,12 @@ test('a spare’s tab explains why the cluster went down with the first tab, and
   await startCluster(page, server.url);
   await commit(page, 'pizza', 'Iris');
   const opening = context.waitForEvent('page');
-  await page
-    .getByRole('status')
-    .getByRole('button', { name: /^Move \w+ to a tab/ })
-    .click();
+  await press(page, 'Try next: Open ↗');
   const tab = await opening;
   await expect(getLog(tab, 'Ada')).toContainText('pizza', patiently);
   await page.close();
-  await press(tab, 'Reopen Ada’s tab');
+  await expect(tab.getByRole('region', { name: 'Try next' })).toContainText('went down with it', patiently);
+  await press(tab, 'Try next: Reopen ↗');
   await commit(tab, 'tea', 'Nele');
 });
 
@@ -254,7 +252,8 @@ test('a friend replaces a spare, and changes the protocol, admits another and st
   await expect(getNodeRows(jun).first()).toContainText(/Ada.*term \d/, patiently);
   await ada.close();
   await expect(getNodeRows(jun).first()).toContainText(/crashed|not responding/, patiently);
-  await press(jun, 'Start over without Ada');
+  await press(jun, 'Try next: Don’t wait');
+  await press(jun, 'Try next: Start over without Ada');
   await expect(getNodeRows(jun).getByRole('rowheader')).toHaveText(
     ['Jun', 'Iris', 'Kofi', 'Nele'],
     patiently,

@@ -108,6 +108,8 @@ export type CurrentGroup = Group &
     /** Null unless the activity is a lesson. */
     readonly lesson: GroupLessonProgress | null;
     readonly answers: readonly GroupAnswer[];
+    /** The ids of the suggested experiments that the group has done or skipped, in any of its activities. */
+    readonly finishedExperiments: readonly string[];
   };
 
 /** Whether a node is up and, if not, why: it was crashed, its tab is closed, or its tab does not respond. */
@@ -242,4 +244,6 @@ export interface GroupsApi {
    * `no-poll` if the question belongs to a closed poll, or to a lesson step that the group has passed.
    */
   answer(question: string, choice: string): Promise<void>;
+  /** Records that this member's group has done or skipped some suggested experiments. It needs no witness. */
+  finishExperiments(ids: readonly string[]): Promise<void>;
 }

@@ -7,6 +7,7 @@ import { plans } from '../classroom/plans/feature.js';
 import { polls } from '../classroom/polls/feature.js';
 import { classRecord } from '../classroom/record/feature.js';
 import { spares } from '../classroom/spares/feature.js';
+import { tryNext } from '../classroom/try-next/feature.js';
 import { curriculum } from '../course/curriculum.js';
 import { programs } from '../editor/programs/feature.js';
 import { byzantine } from '../workbench/byzantine/feature.js';
@@ -33,6 +34,7 @@ export const allFeatures: readonly Feature[] = [
   programs,
   groups,
   spares,
+  tryNext,
   membership,
   classroom,
   groupLabs,

@@ -1,11 +1,11 @@
 import type { ComponentChildren } from 'preact';
-import { useMemo, useRef } from 'preact/hooks';
+import { useContext, useMemo, useRef } from 'preact/hooks';
 import type { SelectHandler } from '../figure/ShapeView.js';
 import { useIsLarge } from '../ui/hooks/media-queries.js';
 import { NoticeArea } from '../ui/Notice.js';
 import { ActionBar } from './actions/ActionBar.js';
 import { SubjectMenu } from './actions/SubjectMenu.js';
-import { Slot } from './feature.js';
+import { features, Slot } from './feature.js';
 import { Headline } from './headline/Headline.js';
 import { SoFarButton } from './history/SoFar.js';
 import { Timeline } from './history/Timeline.js';
@@ -13,6 +13,7 @@ import { Inspector } from './inspector/Inspector.js';
 import { PanelTabs, SideColumn } from './panels/Panels.js';
 import { NodesPicture } from './picture/ClusterPicture.js';
 import { LogsPicture } from './picture/LogsPicture.js';
+import { StartingMembers } from './picture/use-picture.js';
 import { useStores } from './stores/index.js';
 import './cluster-view.css';
 
@@ -32,9 +33,11 @@ type Props = {
 export function ClusterView({ sentence, actions = <ActionBar />, onSelect }: Props) {
   const { selection, viewStore } = useStores();
   const isLarge = useIsLarge();
+  // The features load later, and must not move the nodes.
+  const isStarting = useContext(StartingMembers) !== undefined && features.value.length === 0;
   const suggestion = (
     <div class="cluster-suggestion">
-      <Slot name="suggestion" />
+      <Slot name="suggestion">{isStarting && <div class="suggestion-placeholder" />}</Slot>
     </div>
   );
   return (

@@ -17,6 +17,7 @@ import { checkProtocolOptions, requireProtocol } from '../../api/validation.js';
 import type { Room } from '../room.js';
 import {
   type DocumentChangeKind,
+  ExperimentIdsSchema,
   findSpare,
   GroupAnswerSchema,
   isFreeCluster,
@@ -224,6 +225,12 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
     const room = this.#preconditions.requireRoom();
     const answer = parseArguments(GroupAnswerSchema, { node: room.self, question, choice });
     await promisify((done) => room.facts.answer(answer.question, answer.choice, done));
+  }
+
+  async finishExperiments(given: readonly string[]): Promise<void> {
+    const room = this.#preconditions.requireRoom();
+    const ids = parseArguments(ExperimentIdsSchema, given);
+    await promisify((done) => room.facts.finishExperiments(ids, done));
   }
 
   async #change(kind: DocumentChangeKind, fields: object): Promise<void> {

@@ -57,6 +57,7 @@ export class Quorate implements QuorateApi {
       'setLab',
       'setLesson',
       'answer',
+      'finishExperiments',
     ]),
     list: () => this.#preconditions.room?.groupReports.list() ?? [],
     show: (number) => this.#showGroup(number),

@@ -2,6 +2,7 @@ import { QuorateError } from '../../api/error.js';
 import type { GroupAnswer } from '../../api/types.js';
 import {
   addAnswer,
+  addExperiments,
   addSolvedRounds,
   createFailureLogger,
   type DoneCallback,
@@ -13,7 +14,7 @@ import type { RoomServices } from '../transport/index.js';
 
 type Dependencies = Pick<RoomServices, 'self' | 'document' | 'quotas'> & { readonly saver: Saver<object> };
 
-/** Writes this member's record: its answers, and the rounds that it sees solved in its group's document. */
+/** Writes this member's record: its answers, its group's finished experiments, and the rounds that it sees solved in its group's document. */
 export class GroupFacts {
   readonly #context: Dependencies;
   /** This member's answers that counted until now. It is notified if the closing of a question leaves one out. */
@@ -41,6 +42,18 @@ export class GroupFacts {
         if (error !== null || isClosed()) done(error ?? createClosedError());
         else saver.save({}, () => done(null));
       },
+    );
+  }
+
+  /** Records experiments as done or skipped. Calls `done` after writing them to disk. */
+  finishExperiments(ids: readonly string[], done: DoneCallback): void {
+    const { self, document, saver } = this.#context;
+    const group = document.version?.document.group;
+    if (!group?.members.includes(self))
+      return done(new QuorateError('no-group', 'Only the members of a group record its experiments.'));
+    document.records.update(
+      (facts) => addExperiments(facts, group.number, ids),
+      (error) => (error === null ? saver.save({}, () => done(null)) : done(error)),
     );
   }
 

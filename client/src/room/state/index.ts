@@ -54,7 +54,13 @@ export { getGeneration } from './document/group-generation.js';
 export { GroupAnswerSchema } from './document/group-work.js';
 export { describeHostVerification, getHostFingerprint, isValidHostFingerprint } from './document/host-key.js';
 export { WordingSchema } from './document/lesson.js';
-export { addAnswer, addSolvedRounds, maxGroupRecords } from './document/member-record.js';
+export {
+  addAnswer,
+  addExperiments,
+  addSolvedRounds,
+  ExperimentIdsSchema,
+  maxGroupRecords,
+} from './document/member-record.js';
 export {
   checkChoice,
   getPollQuestion,

@@ -17,6 +17,7 @@ import { LabProgressSchema, mergeResults, RoundResultsSchema, toOutcomes } from 
 import { GroupLessonSchema, maxScenes } from './lesson.js';
 import {
   type AuthoredRecord,
+  listFinishedExperiments,
   listRecordedAnswers,
   listSolvedRounds,
   selectAnswers,
@@ -195,7 +196,8 @@ export function combineDocuments(
     ),
     ...closed.flatMap(({ question, answers }) => answers.map((answer) => ({ question, ...answer }))),
   ]);
-  const state = { ...defaultGroupSettings, ...group.settings, number, members, lab, lesson, answers };
+  const facts = { answers, finishedExperiments: listFinishedExperiments(records, number) };
+  const state = { ...defaultGroupSettings, ...group.settings, number, members, lab, lesson, ...facts };
   return { ...room, version, changes, speed, runs, poll, group: state };
 }
 

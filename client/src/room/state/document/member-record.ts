@@ -2,6 +2,7 @@ import { CounterSchema, type NodeId } from '@quorate/protocols/core';
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import type { GroupAnswer } from '../../../api/groups.js';
+import { listOf, NameSchema } from './bounded.js';
 import type { RoomDocument } from './document.js';
 import { GroupAnswerSchema, GroupNumberSchema, maxAnswersPerSeat } from './group-work.js';
 import { mergeResults, type RoundResult, RoundResultsSchema } from './lab.js';
@@ -9,6 +10,10 @@ import { getCurrentKey, listDistrusted } from './replaced-keys.js';
 
 /** Maximum number of records that a group reads: those of its members, their former keys and its former members. */
 export const maxGroupRecords = 32;
+
+/** Maximum number of experiments in a record. The oldest is dropped first. */
+const maxExperiments = 64;
+export const ExperimentIdsSchema = listOf(NameSchema, maxExperiments);
 
 const place = { assignment: CounterSchema, number: GroupNumberSchema };
 
@@ -31,9 +36,14 @@ export const MemberRecordSchema = v.object({
       results: RoundResultsSchema,
     }),
   ),
+  /** The suggested experiments that the member has seen done, or has skipped. They outlast the assignment. */
+  experiments: v.optional(
+    listOf(v.object({ number: GroupNumberSchema, id: NameSchema }), maxExperiments),
+    [],
+  ),
 });
 export type MemberRecord = v.InferOutput<typeof MemberRecordSchema>;
-export type MemberFacts = Pick<MemberRecord, 'answers' | 'solved'>;
+export type MemberFacts = Pick<MemberRecord, 'answers' | 'solved' | 'experiments'>;
 export type SolvedRounds = MemberFacts['solved'][number];
 export type AuthoredRecord = MemberRecord & { readonly author: NodeId };
 
@@ -107,6 +117,20 @@ export function addSolvedRounds(facts: MemberFacts, seen: SolvedRounds): MemberF
   const authors = [...new Set([...(known?.authors ?? []), ...seen.authors])];
   const entry = { ...seen, authors, results: [...(known?.results ?? []), ...added] };
   return { ...facts, solved: [...facts.solved.filter((each) => each !== known), entry] };
+}
+
+/** Returns the ids of the experiments that any record has as done or skipped in a group, sorted. */
+export function listFinishedExperiments(records: readonly MemberFacts[], group: number): string[] {
+  const all = records.flatMap(({ experiments }) => experiments);
+  return [...new Set(all.flatMap(({ number, id }) => (number === group ? id : [])))].sort();
+}
+
+/** Returns the facts with the experiments that they lack, or unchanged. */
+export function addExperiments(facts: MemberFacts, number: number, ids: readonly string[]): MemberFacts {
+  const known = listFinishedExperiments([facts], number);
+  const added = [...new Set(ids)].flatMap((id) => (known.includes(id) ? [] : { number, id }));
+  if (added.length === 0) return facts;
+  return { ...facts, experiments: [...facts.experiments, ...added].slice(-maxExperiments) };
 }
 
 function isSamePlace(a: Place, b: Place): boolean {

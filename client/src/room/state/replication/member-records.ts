@@ -76,14 +76,26 @@ export class MemberRecords {
 
   #sign(edit: (facts: MemberFacts) => MemberFacts, done: DoneCallback): void {
     const { self, host, signer, dateMs } = this.#options;
-    const before = this.#byAuthor.get(self) ?? { sequence: 0, answers: [], solved: [] };
+    const before = this.#byAuthor.get(self) ?? { sequence: 0, answers: [], solved: [], experiments: [] };
     const facts = edit(before);
     if (facts === before || signer === null) return done(null);
     // Starting from the clock avoids reusing a number that was sent just before a crash, and never stored.
     const sequence = Math.max(before.sequence + 1, Math.floor(dateMs()));
-    const record = { host, sequence, answers: [...facts.answers], solved: [...facts.solved] };
+    const { answers, solved, experiments } = facts;
+    const record = {
+      host,
+      sequence,
+      answers: [...answers],
+      solved: [...solved],
+      experiments: [...experiments],
+    };
     while (computeEncodedLength(record) > maxRecordBytes)
-      (record.solved.length > 1 ? record.solved : record.answers).shift();
+      (record.solved.length > 1
+        ? record.solved
+        : record.answers.length > 0
+          ? record.answers
+          : record.experiments
+      ).shift();
     const body = encodeValue(record);
     signer.sign(concatBytes(tag, body), (signature) => {
       const own = signature && this.#decode({ body, key: signer.publicKey, signature: signature.slice() });

@@ -1,0 +1,36 @@
+import { signal } from '@preact/signals';
+import { loadPreference, savePreference } from '../../preferences.js';
+import { type Action, controlRoom } from '../../workbench/actions/action.js';
+import { getCurrentGroup } from '../../workbench/stores/room.js';
+import { listSkipped, type Suggestion } from './choose-suggestion.js';
+import { tryNextText } from './text.js';
+
+const preferenceKey = 'quorate.suggestions';
+
+/** Whether this browser's user has hidden the card. The page still records what the table does. */
+export const areSuggestionsHidden = signal(loadPreference(preferenceKey) === 'hidden');
+
+function setHidden(isHidden: boolean): void {
+  areSuggestionsHidden.value = isHidden;
+  savePreference(preferenceKey, isHidden ? 'hidden' : null);
+}
+
+export const hideSuggestions: Action = {
+  label: () => tryNextText.value.hide,
+  perform: () => setHidden(true),
+};
+
+export const showSuggestions: Action = {
+  label: () => tryNextText.value.show,
+  isAvailable: () => areSuggestionsHidden.value,
+  perform: () => setHidden(false),
+};
+
+/** Skips a suggestion for the whole table. */
+export function skipSuggestion(suggestion: Suggestion): Action {
+  return {
+    label: () => tryNextText.value.skip,
+    isAvailable: ({ room }) => getCurrentGroup(room)?.own === true,
+    perform: controlRoom(({ groups }) => groups.finishExperiments(listSkipped(suggestion))),
+  };
+}

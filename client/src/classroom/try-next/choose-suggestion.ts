@@ -1,0 +1,63 @@
+import { type Experiment, experiments, identify } from './experiments.js';
+import type { Situation } from './situation.js';
+import type { Step } from './steps.js';
+
+export type Suggestion = {
+  readonly experiment: Experiment;
+  readonly step: Step;
+  /** True if the step only undoes something that would spoil the experiment. */
+  readonly isPreparation: boolean;
+};
+
+/** Returns the ids of the experiments that are done in this situation, and that no record has yet. */
+export function listNewlyDone(situation: Situation): readonly string[] {
+  return listOpen(situation)
+    .filter(({ protocol, isDone }) => protocol === situation.protocol && isDone(situation))
+    .map(identify);
+}
+
+/**
+ * Returns the next step of the first experiment that is possible and neither done nor skipped, or null if there is none.
+ * The running protocol's experiments come first, so a table that has chosen a protocol is not sent back to Raft.
+ */
+export function chooseSuggestion(recorded: Situation): Suggestion | null {
+  const done = listNewlyDone(recorded);
+  // The records follow a moment later, and a spare's tab cannot write one.
+  if (done.length > 0) return chooseSuggestion({ ...recorded, finished: [...recorded.finished, ...done] });
+  const possible = listOpen(recorded).filter(({ isPossible }) => isPossible?.(recorded) ?? true);
+  const experiment = possible.find(({ protocol }) => protocol === recorded.protocol) ?? possible[0];
+  return experiment === undefined ? null : { experiment, ...chooseStep(experiment, recorded) };
+}
+
+/** Returns the ids that skipping a suggestion finishes. Declining another protocol skips all of its experiments. */
+export function listSkipped({ experiment, step }: Suggestion): readonly string[] {
+  const isSkipped = (each: Experiment): boolean =>
+    each.protocol === experiment.protocol &&
+    (step.kind === 'switch' || each === experiment || each.follows === experiment.question);
+  return experiments.filter(isSkipped).map(identify);
+}
+
+function listOpen({ finished, protocol: running }: Situation): readonly Experiment[] {
+  return experiments.filter(
+    ({ protocol, question, follows }) =>
+      !finished.includes(identify({ protocol, question })) &&
+      (follows === undefined ||
+        (protocol === running && finished.includes(identify({ protocol, question: follows })))),
+  );
+}
+
+function chooseStep(
+  { protocol, needs, act }: Experiment,
+  situation: Situation,
+): Omit<Suggestion, 'experiment'> {
+  if (protocol === null || needs.length === 0) return { step: act(situation), isPreparation: false };
+  if (protocol !== situation.protocol) return { step: { kind: 'switch', protocol }, isPreparation: false };
+  // Nothing within a run repairs a violation.
+  if (situation.isViolated) return { step: { kind: 'startOver' }, isPreparation: true };
+  if (situation.isPaused) return { step: { kind: 'resume' }, isPreparation: true };
+  for (const need of needs) {
+    const step = need(situation);
+    if (step !== null) return { step, isPreparation: true };
+  }
+  return { step: act(situation), isPreparation: false };
+}

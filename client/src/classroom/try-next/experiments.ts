@@ -1,0 +1,467 @@
+import { isLeader } from '@quorate/protocols/core';
+import { findConnectedComponents, isLinkCut } from '../../api/majorities.js';
+import { isDown, isSpare, type Situation, type Voter } from './situation.js';
+import {
+  aQuorum,
+  bringBack,
+  everyone,
+  fixedVoters,
+  lacksQuorum,
+  listFollowers,
+  type Need,
+  noLiars,
+  noLiarsExcept,
+  type Step,
+  stepFor,
+  submit,
+  wait,
+  watch,
+  workingLinks,
+} from './steps.js';
+import type { tryNextText } from './text.js';
+
+/** The key of an experiment's question. It is unique within a protocol. */
+export type Question = keyof typeof tryNextText.value.questions;
+
+export type Experiment = {
+  /** The protocol that it runs under, or null if any will do. */
+  readonly protocol: string | null;
+  readonly question: Question;
+  /** The experiment whose fault this one repairs. This one is neither suggested nor done before that one. */
+  readonly follows?: Question;
+  readonly isPossible?: (situation: Situation) => boolean;
+  /** The conditions without which its action would have another outcome, in the order in which they are established. */
+  readonly needs: readonly Need[];
+  /** Returns its next step, once those conditions hold. */
+  readonly act: (situation: Situation) => Step;
+  /** Returns whether the outcome has answered the question, however the table got there. */
+  readonly isDone: (situation: Situation) => boolean;
+};
+
+type Plan = Omit<Experiment, 'protocol'>;
+
+/* Replicated logs */
+
+const commit: Plan = {
+  question: 'commit',
+  needs: [workingLinks, aQuorum, noLiars],
+  act: (situation) => submit(situation, 0),
+  isDone: ({ history }) => history.committed.size > 0,
+};
+
+const invite: Plan = {
+  question: 'invite',
+  // A laptop can first show what closing a tab does, which a lone phone cannot.
+  isPossible: ({ aloneOn, mayChooseLab, finished }) =>
+    mayChooseLab && (aloneOn === 'phone' || finished.includes(identify({ protocol: 'raft', ...comeBack }))),
+  needs: [],
+  act: () => ({ kind: 'invite' }),
+  isDone: ({ aloneOn }) => aloneOn === null,
+};
+
+const loseLeader: Plan = {
+  question: 'loseLeader',
+  needs: [workingLinks, aQuorum, noLiars, fixedVoters, aSpareVote],
+  act: (situation) => {
+    const { leader, up, quorum, aloneOn, protocol } = situation;
+    if (hasLostLeader(situation)) return watch;
+    if (leader === undefined) return wait;
+    const survivors = up.filter(({ tab }) => tab !== leader.tab);
+    if (leader.tab === leader.id && survivors.length >= quorum) return { kind: 'closeTab', node: leader.id };
+    // Moving a node restarts it, so a follower moves and then takes over. Only Raft can transfer its leadership.
+    const spares =
+      aloneOn === 'laptop' && protocol === 'raft' ? listFollowers(situation).filter(isSpare) : [];
+    const moved = spares.find(({ id, tab }) => id === tab);
+    if (moved !== undefined) return isSettled(situation) ? { kind: 'takeOver', node: moved.id } : wait;
+    return spares[0] ? { kind: 'openTab', node: spares[0].id } : { kind: 'crash', nodes: [leader.id] };
+  },
+  isDone: (situation) => hasLostLeader(situation) && isSettled(situation),
+};
+
+const comeBack: Plan = {
+  question: 'comeBack',
+  follows: 'loseLeader',
+  needs: [workingLinks, noLiars],
+  act: (situation) => (situation.voters.some(isDown) && bringBack(situation, false)) || watch,
+  isDone: (situation) => situation.up.length === situation.voters.length && isSettled(situation),
+};
+
+const loseQuorum: Plan = {
+  question: 'loseQuorum',
+  needs: [
+    workingLinks,
+    noLiars,
+    (now) => (now.leader && !now.isChangingVoters ? null : (aQuorum(now) ?? wait)),
+  ],
+  act: (situation) => {
+    const surplus = Math.max(0, situation.up.length - situation.quorum + 1);
+    const crash = stepFor('crash', listFollowers(situation).slice(0, surplus));
+    return crash ?? (lacksQuorum(situation) ? submit(situation, 1) : wait);
+  },
+  isDone: (situation) => {
+    const { leader, up } = situation;
+    if (leader === undefined || !lacksQuorum(situation)) return false;
+    const { lastIndex, commitIndex } = leader.observation;
+    return lastIndex > commitIndex && up.every(({ observation }) => observation.lastIndex === lastIndex);
+  },
+};
+
+const regainQuorum: Plan = {
+  question: 'regainQuorum',
+  follows: 'loseQuorum',
+  needs: [workingLinks, noLiars],
+  act: (situation) => aQuorum(situation) ?? watch,
+  isDone: (situation) => situation.up.length >= situation.quorum && isSettled(situation),
+};
+
+const partition: Plan = {
+  question: 'partition',
+  needs: [(now) => (isLeaderInMinority(now) ? null : workingLinks(now)), everyone, noLiars, fixedVoters],
+  act: (situation) => {
+    const { leader, voters, quorum } = situation;
+    if (isLeaderInMinority(situation)) return watch;
+    if (leader === undefined) return wait;
+    const minority = [leader, ...listFollowers(situation)].slice(0, voters.length - quorum);
+    return { kind: 'partition', nodes: minority.map(({ id }) => id) };
+  },
+  isDone: ({ up, linkFaults }) => linkFaults.length > 0 && up.filter(claimsToLead).length > 1,
+};
+
+const heal: Plan = {
+  question: 'heal',
+  follows: 'partition',
+  needs: [aQuorum, noLiars],
+  act: (situation) => workingLinks(situation) ?? watch,
+  isDone: (situation) => situation.linkFaults.length === 0 && isSettled(situation),
+};
+
+/* Byzantine faults */
+
+const lyingLeader: Plan = {
+  question: 'lyingLeader',
+  isPossible: ({ mayLie }) => mayLie,
+  needs: [workingLinks, everyone, noLiarsExcept(isLyingLeader), fixedVoters],
+  act: (situation) => makeLeaderLie(situation) ?? submit(situation, 2),
+  isDone: ({ isViolated, voters }) => isViolated && voters.some(equivocates),
+};
+
+const lyingBackup: Plan = {
+  question: 'lyingBackup',
+  isPossible: ({ mayLie }) => mayLie,
+  needs: [
+    workingLinks,
+    everyone,
+    noLiarsExcept((voter, now) => voter === listFollowers(now).find(equivocates)),
+  ],
+  act: (situation) => {
+    const backups = listFollowers(situation);
+    if (situation.leader === undefined) return wait;
+    return backups.some(equivocates) ? submit(situation, 0) : (stepFor('lie', backups.slice(-1)) ?? wait);
+  },
+  isDone: (situation) => {
+    const liar = listFollowers(situation).find(equivocates);
+    return (
+      liar !== undefined && !hasPrimaryLied(situation) && hasCommittedSince(situation, liar.byzantineSinceMs)
+    );
+  },
+};
+
+const lyingPrimary: Plan = {
+  question: 'lyingPrimary',
+  isPossible: ({ mayLie }) => mayLie,
+  needs: [
+    emptyLogsUnless((now) => now.voters.some((voter) => isLyingLeader(voter, now)) || hasPrimaryLied(now)),
+    workingLinks,
+    everyone,
+    (now) => (isLieUnderWay(now) ? watch : null),
+    noLiarsExcept(isLyingLeader),
+  ],
+  act: (situation) => makeLeaderLie(situation) ?? race(situation),
+  isDone: (situation) =>
+    hasPrimaryLied(situation) &&
+    !situation.isViolated &&
+    !situation.hasPendingCommand &&
+    hasCommittedSince(situation, Math.max(...situation.voters.map((voter) => voter.byzantineSinceMs))),
+};
+
+const collusion: Plan = {
+  question: 'collusion',
+  isPossible: ({ mayLie }) => mayLie,
+  needs: [
+    emptyLogsUnless((now) => listColluders(now).every(colludes)),
+    workingLinks,
+    everyone,
+    noLiarsExcept((voter, now) => listColluders(now).includes(voter)),
+  ],
+  act: (situation) => {
+    if (situation.leader === undefined) return wait;
+    const missing = listColluders(situation).filter(({ strategies }) => strategies.join() !== 'colluding');
+    return stepFor('collude', missing) ?? race(situation);
+  },
+  isDone: ({ isViolated, voters }) => isViolated && voters.some(colludes),
+};
+
+/* Broadcasts and Paxos */
+
+const broadcast: Plan = {
+  question: 'broadcast',
+  needs: [workingLinks, everyone, noLiars],
+  act: (situation) => (findSpread(situation)?.isUnderWay ? watch : submit(situation, 0)),
+  isDone: (situation) => findSpread(situation)?.missing === 0,
+};
+
+/** The steps that crash a sender between its copies. */
+const interruptSender: Pick<Plan, 'needs' | 'act'> = {
+  needs: [workingLinks, noLiars, (now) => (findSpread(now)?.isUnderWay ? null : everyone(now))],
+  act: (situation) => {
+    const spread = findSpread(situation);
+    if (!spread?.isUnderWay) return submit(situation, 1);
+    return spread.sender.state === 'up' ? { kind: 'crash', nodes: [spread.sender.id] } : watch;
+  },
+};
+
+const loseBroadcast: Plan = {
+  question: 'loseBroadcast',
+  ...interruptSender,
+  isDone: (situation) => {
+    const spread = findSpread(situation);
+    return spread !== null && isDown(spread.sender) && spread.missing > 0 && !spread.isUnderWay;
+  },
+};
+
+const relayBroadcast: Plan = {
+  question: 'relayBroadcast',
+  ...interruptSender,
+  isDone: (situation) => {
+    const spread = findSpread(situation);
+    return spread !== null && isDown(spread.sender) && spread.missing === 0 && spread.wasRelayed;
+  },
+};
+
+const lyingSender: Plan = {
+  question: 'lyingSender',
+  isPossible: ({ mayLie }) => mayLie,
+  needs: [workingLinks, everyone, noLiarsExcept((voter, now) => voter === findLyingPerson(now))],
+  act: (situation) => {
+    const liar = findLyingPerson(situation);
+    if (liar === undefined) return stepFor('lie', listFollowers(situation).slice(-1)) ?? wait;
+    return findSpread(situation)?.isUnderWay ? watch : { kind: 'submit', value: 2, node: liar.id };
+  },
+  isDone: lyingLeader.isDone,
+};
+
+const gossip: Plan = { ...broadcast, question: 'gossip' };
+
+const detour: Plan = {
+  question: 'detour',
+  needs: [workingLinks, aQuorum, noLiars],
+  act: (situation) => {
+    if (!situation.voters.some(isDown)) return stepFor('crash', listFollowers(situation).slice(0, 1)) ?? wait;
+    return findSpread(situation)?.isUnderWay ? watch : submit(situation, 1);
+  },
+  isDone: (situation) => {
+    const spread = findSpread(situation);
+    return (
+      spread?.missing === 0 &&
+      situation.voters.some((voter) => isDown(voter) && !spread.deliveredBy.has(voter.id))
+    );
+  },
+};
+
+const choose: Plan = {
+  question: 'choose',
+  needs: [workingLinks, aQuorum, noLiars],
+  act: (situation) => (hasBallot(situation) && situation.hasValueInFlight ? watch : submit(situation, 0)),
+  isDone: hasChosen,
+};
+
+const compete: Plan = {
+  question: 'compete',
+  needs: [workingLinks, everyone, noLiars],
+  act: (situation) => {
+    if (!hasBallot(situation)) return race(situation);
+    return hasDecided(situation) ? { kind: 'startOver' } : watch;
+  },
+  isDone: (situation) => {
+    const proposers = situation.history.events.flatMap((event) =>
+      event.kind === 'prepare' ? event.node : [],
+    );
+    return hasChosen(situation) && new Set(proposers).size > 1;
+  },
+};
+
+/** The activity itself shows that this one is done. See `listDone`. */
+export const playLab: Experiment = {
+  protocol: null,
+  question: 'lab',
+  isPossible: ({ mayChooseLab }) => mayChooseLab,
+  needs: [],
+  act: () => ({ kind: 'chooseLab' }),
+  isDone: () => false,
+};
+
+/** Offers a way on to a table that has tried everything, if an absent person has taken its quorum along. */
+const recover: Experiment = {
+  protocol: null,
+  question: 'recover',
+  isPossible: (situation) => aQuorum(situation)?.kind === 'return',
+  needs: [],
+  act: (situation) => aQuorum(situation) ?? wait,
+  isDone: () => false,
+};
+
+const under = (protocol: string, ...plans: readonly Plan[]) => plans.map((plan) => ({ protocol, ...plan }));
+
+/** Every experiment, in the order in which they are suggested. */
+export const experiments: readonly Experiment[] = [
+  ...under(
+    'raft',
+    commit,
+    invite,
+    loseLeader,
+    comeBack,
+    loseQuorum,
+    regainQuorum,
+    partition,
+    heal,
+    lyingLeader,
+  ),
+  ...under('pbft', lyingBackup, lyingPrimary, collusion),
+  playLab,
+  ...under('best-effort', broadcast, loseBroadcast),
+  ...under('reliable', relayBroadcast, lyingSender),
+  ...under('gossip', gossip, detour),
+  ...under('paxos', choose, compete),
+  ...under('multi-paxos', commit, loseLeader, comeBack),
+  ...under('zab', commit, loseLeader, comeBack),
+  recover,
+];
+
+/** Returns the id under which the members' records list an experiment. */
+export function identify({ protocol, question }: Pick<Experiment, 'protocol' | 'question'>): string {
+  return protocol === null ? question : `${protocol}/${question}`;
+}
+
+/** The condition that a quorum would survive the leader. */
+function aSpareVote(situation: Situation): Step | null {
+  return situation.up.length > situation.quorum || hasLostLeader(situation) ? null : bringBack(situation);
+}
+
+function claimsToLead({ id, observation }: Voter): boolean {
+  return observation !== null && isLeader(id, observation);
+}
+
+/** Returns whether a voter went down as the leader. */
+function hasLostLeader({ voters }: Situation): boolean {
+  return voters.some((voter) => isDown(voter) && claimsToLead(voter));
+}
+
+/** Returns whether every running voter follows the leader, and has committed its whole log. */
+function isSettled({ leader, up }: Situation): boolean {
+  return (
+    leader !== undefined &&
+    up.every(
+      ({ observation }) =>
+        observation.leader === leader.id && observation.commitIndex === leader.observation.lastIndex,
+    )
+  );
+}
+
+/** Returns whether a partition has a side with a quorum, and a node on another side still claims to lead. */
+function isLeaderInMinority({ up, linkFaults, quorum }: Situation): boolean {
+  const sides = findConnectedComponents(
+    up.map(({ id }) => id),
+    (from, to) => !isLinkCut(linkFaults, from, to),
+  );
+  const majority = sides.find(({ length }) => length >= quorum);
+  return majority !== undefined && up.some((voter) => claimsToLead(voter) && !majority.includes(voter.id));
+}
+
+function equivocates({ strategies }: Voter): boolean {
+  return strategies.join() === 'equivocating';
+}
+
+function colludes({ strategies }: Voter): boolean {
+  return strategies.includes('colluding');
+}
+
+function findLyingPerson({ up }: Situation): Voter | undefined {
+  return up.find((voter) => equivocates(voter) && !isSpare(voter));
+}
+
+function isLyingLeader(voter: Voter, { leader }: Situation): boolean {
+  return equivocates(voter) && (leader === undefined || voter === leader);
+}
+
+function makeLeaderLie({ leader }: Situation): Step | null {
+  if (leader === undefined) return wait;
+  return equivocates(leader) ? null : { kind: 'lie', nodes: [leader.id] };
+}
+
+function hasPrimaryLied({ history }: Situation): boolean {
+  return history.events.some(({ kind }) => kind === 'equivocation');
+}
+
+/** Returns whether a lone liar's values are still waiting, perhaps for the primary that replaces it. */
+function isLieUnderWay(situation: Situation): boolean {
+  const liars = situation.voters.filter(({ strategies }) => strategies.length > 0);
+  return liars.length === 1 && hasPrimaryLied(situation) && situation.hasPendingCommand;
+}
+
+function hasCommittedSince({ history }: Situation, sinceMs: number): boolean {
+  return [...history.committed.values()].some(({ seenMs }) => seenMs > sinceMs);
+}
+
+/** Returns the primary, and as many backups as it needs to give two correct replicas conflicting quorums. */
+function listColluders(situation: Situation): readonly Voter[] {
+  const { leader, voters, quorum } = situation;
+  // Two quorums must overlap only in colluders, who also follow the protocol until they can block a quorum.
+  const count = Math.max(2 * quorum - voters.length, voters.length - quorum + 1);
+  const backups = listFollowers(situation).toSorted((a, b) => Number(colludes(b)) - Number(colludes(a)));
+  return [...(leader ? [leader] : []), ...backups].slice(0, count);
+}
+
+/**
+ * Returns the condition that nothing is committed yet, unless an attack is under way. A primary can swap two requests only
+ * at the first sequence number, and a replica that an earlier lie has driven out of the view would not vote.
+ */
+function emptyLogsUnless(isUnderWay: (situation: Situation) => boolean): Need {
+  return (situation) => (hasDecided(situation) && !isUnderWay(situation) ? { kind: 'startOver' } : null);
+}
+
+function hasDecided({ up }: Situation): boolean {
+  return up.some(({ observation }) => observation.commitIndex > 0);
+}
+
+function race(situation: Situation): Step {
+  const nodes = listFollowers(situation).map(({ id }) => id);
+  return situation.hasPendingCommand ? watch : { kind: 'race', nodes: nodes.slice(-2) };
+}
+
+/** Returns how far the latest broadcast has spread among the running voters other than its sender, or null if there is none. */
+function findSpread({ history, voters, up, hasValueInFlight, protocol }: Situation) {
+  const latest = [...history.broadcasts.values()].at(-1);
+  const sender = voters.find(({ id }) => id === latest?.origin);
+  if (latest === undefined || sender === undefined) return null;
+  const deliveries = up.filter((voter) => voter !== sender).map(({ id }) => latest.deliveredBy.get(id));
+  const missing = deliveries.filter((delivery) => delivery === undefined).length;
+  const reached = deliveries.length - missing;
+  const isSending =
+    sender.state === 'up' && sender.observation?.detail['incarnation'] === latest.originIncarnation;
+  const canBeRelayed = protocol !== 'best-effort' && reached > 0;
+  return {
+    sender,
+    deliveredBy: latest.deliveredBy,
+    missing,
+    wasRelayed: deliveries.some((delivery) => (delivery?.relayedBy ?? sender.id) !== sender.id),
+    isUnderWay: missing > 0 && (isSending || canBeRelayed || hasValueInFlight),
+  };
+}
+
+function hasBallot({ up }: Situation): boolean {
+  return up.some(({ observation }) => observation.epoch > 0);
+}
+
+function hasChosen({ history }: Situation): boolean {
+  return history.events.some(({ kind }) => kind === 'chosen');
+}

@@ -1,0 +1,230 @@
+import type { NodeId } from '@quorate/protocols/core';
+import { getProtocolKind, supportsReconfiguration } from '../../cluster/cluster.js';
+import { getProtocolName } from '../../protocols/registry.js';
+import { quoteUserText } from '../../ui/redaction/redact.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import { type Action, controlRoom, controlRun } from '../../workbench/actions/action.js';
+import { actionText } from '../../workbench/actions/action.text.js';
+import { togglePause, toggleRoomCode } from '../../workbench/actions/page-actions.js';
+import { adoptStrategy, followProtocol } from '../../workbench/byzantine/actions.js';
+import { hasSharedWork, switchProtocol } from '../../workbench/frame/ProtocolMenu.js';
+import { partitionNodes, restoreAllLinks } from '../../workbench/inspector/actions.js';
+import { continueWithout } from '../../workbench/membership/actions.js';
+import { membershipText } from '../../workbench/membership/text.js';
+import type { Stores } from '../../workbench/stores/index.js';
+import { getCurrentGroup, getPresets } from '../../workbench/stores/room.js';
+import { openLabs } from '../groups/actions.js';
+import { openSpareInTab, reopenHolder } from '../spares/actions.js';
+import type { Suggestion } from './choose-suggestion.js';
+import { identify } from './experiments.js';
+import { race } from './race.js';
+import type { Situation } from './situation.js';
+import { lacksQuorum, type NodeStepKind, type Step } from './steps.js';
+import { tryNextText } from './text.js';
+
+/** A suggestion, worded for one page. */
+export type Presentation = {
+  /** What to do. It is empty while the table awaits the outcome. */
+  readonly instruction: string;
+  readonly question: string;
+  /** The button, if this page's user can take the step with one. */
+  readonly action?: Action;
+  /** Set if the action discards the group's work: the label of the button that confirms it. */
+  readonly confirmation?: string;
+  /** True if the page performs the action without a press. */
+  readonly isAutomatic?: boolean;
+};
+
+type StepPresentation = Omit<Presentation, 'question'> & Partial<Pick<Presentation, 'question'>>;
+
+/** Returns the words and the button with which this page shows a suggestion. */
+export function presentSuggestion(
+  stores: Stores,
+  situation: Situation,
+  suggestion: Suggestion,
+): Presentation {
+  const text = tryNextText.value;
+  const { instruction, ...rest } = presentStep(stores, situation, suggestion);
+  const { question } = suggestion.experiment;
+  const value = [...situation.history.committed.values()].at(-1)?.text;
+  return {
+    instruction:
+      suggestion.isPreparation && !['wait', 'watch'].includes(suggestion.step.kind)
+        ? text.first(instruction)
+        : instruction,
+    question:
+      question === 'loseLeader' && value !== undefined
+        ? text.keepsValue(quoteUserText(value))
+        : text.questions[question],
+    ...rest,
+  };
+}
+
+function presentStep(
+  stores: Stores,
+  situation: Situation,
+  { step, experiment }: Suggestion,
+): StepPresentation {
+  const { cluster, room, roster } = stores;
+  const { steps, buttons } = tryNextText.value;
+  const name = (node: NodeId): string => markUpNodeName(roster.nameOf(node));
+  const { values } = getPresets(room);
+  const getValue = (index: number): string => values[index % values.length] ?? '';
+  const kind = getProtocolKind(cluster);
+  switch (step.kind) {
+    case 'watch':
+      return { instruction: '' };
+    case 'wait':
+      return { instruction: steps.wait };
+    case 'resume':
+      return { instruction: steps.resume, action: togglePause };
+    case 'heal':
+      return { instruction: steps.heal, action: relabel(restoreAllLinks, buttons.heal) };
+    case 'invite':
+      return { instruction: steps.invite, action: inviteOnce(identify(experiment)) };
+    case 'chooseLab':
+      return { instruction: steps.chooseLab, action: openLabs };
+    case 'startOver':
+      return startRun(stores, situation.protocol, steps.startOver, actionText.value.startOver);
+    case 'switch':
+      return startRun(stores, step.protocol, steps.switch(getProtocolName(step.protocol)), buttons.switch);
+    case 'submit': {
+      const value = getValue(step.value);
+      const isOthers = step.node !== undefined && step.node !== roster.self?.id;
+      if (isOthers || stores.commands.sendDisabledReason() !== null)
+        return {
+          instruction: steps.askToSubmit(
+            step.node === undefined ? null : name(step.node),
+            quoteUserText(value),
+          ),
+        };
+      const action: Action = {
+        label: () => actionText.value.submit[kind],
+        perform: ({ commands }) => commands.sendMessage(value),
+      };
+      return { instruction: steps.submit[kind](quoteUserText(value)), action };
+    }
+    case 'race':
+      return {
+        instruction: steps.race(quoteUserText(getValue(1)), quoteUserText(getValue(2))),
+        action: relabel(
+          race(step.nodes.map((node, i) => [node, getValue(i + 1)])),
+          actionText.value.submit[kind],
+        ),
+      };
+    case 'partition':
+      return {
+        instruction: steps.partition(step.nodes.map(name)),
+        action: relabel(partitionNodes(step.nodes), buttons.partition),
+      };
+    case 'crash':
+    case 'restart':
+    case 'lie':
+    case 'collude':
+    case 'stopLying':
+      return presentNodeStep(stores, step.kind, step.nodes);
+    case 'openTab':
+      return {
+        instruction: steps.openTab,
+        action: relabel(openSpareInTab(roster.tab(step.node)), buttons.openTab),
+      };
+    case 'takeOver': {
+      const instruction = steps.takeOver(name(step.node));
+      const perform = controlRun((control, run) => control.transferLeadership(step.node, run));
+      return step.node === roster.self?.id
+        ? { instruction, action: { label: () => buttons.takeOver, perform }, isAutomatic: true }
+        : { instruction };
+    }
+    case 'closeTab':
+      if (step.node === roster.self?.id) return { instruction: steps.closeTab.own };
+      return {
+        instruction: steps.closeTab[roster.tab(step.node)?.holder ? 'spare' : 'other'](name(step.node)),
+      };
+    case 'return':
+      return presentReturn(stores, situation, step);
+  }
+}
+
+function presentReturn(
+  { cluster, roster }: Stores,
+  situation: Situation,
+  step: Extract<Step, { kind: 'return' }>,
+): StepPresentation {
+  const { steps, buttons } = tryNextText.value;
+  const name = (node: NodeId): string => markUpNodeName(roster.nameOf(node));
+  const person = { id: step.node, name: roster.nameOf(step.node) };
+  const words = {
+    instruction: steps.return(name(step.node)),
+    ...(step.spares.length > 0 && { question: steps.lostSpares(step.spares.map(name)) }),
+  };
+  if (roster.self?.holder === step.node)
+    return {
+      ...words,
+      instruction: steps.reopen(name(step.node)),
+      action: relabel(reopenHolder(person), buttons.reopen),
+    };
+  if (!step.isOptional) return words;
+  const erases = lacksQuorum(situation) || !supportsReconfiguration(cluster);
+  return {
+    ...words,
+    action: relabel(continueWithout(person), buttons.goOn),
+    ...(erases && { confirmation: membershipText.value.startWithout(person.name) }),
+  };
+}
+
+const nodeActions: { readonly [Kind in NodeStepKind]: (node: NodeId) => Action['perform'] } = {
+  crash: (node) => controlRun((control) => control.crash(node)),
+  restart: (node) => controlRun((control) => control.restart(node)),
+  lie: (node) => adoptStrategy(node, 'equivocating').perform,
+  collude: (node) => adoptStrategy(node, 'colluding').perform,
+  stopLying: (node) => followProtocol(node).perform,
+};
+
+/** People act on their own nodes, so that everyone at the table has a part. Any member acts for a spare. */
+function presentNodeStep(
+  { room, roster }: Stores,
+  kind: NodeStepKind,
+  nodes: readonly NodeId[],
+): StepPresentation {
+  const { steps, buttons } = tryNextText.value;
+  const names = nodes.map((node) => markUpNodeName(roster.nameOf(node)));
+  const isMember = getCurrentGroup(room)?.own === true;
+  const own = nodes.filter((node) => node === roster.self?.id || (isMember && roster.tab(node)?.holder));
+  const areSpares = nodes.some((node) => roster.tab(node)?.holder);
+  if (own.length === 0) return { instruction: steps[kind][areSpares ? 'spares' : 'others'](names) };
+  const perform: Action['perform'] = async (stores) => {
+    for (const node of own) await nodeActions[kind](node)(stores, null);
+  };
+  return {
+    instruction: areSpares ? steps[kind].spares(names) : steps[kind].own,
+    action: { label: () => buttons[kind], perform },
+  };
+}
+
+function startRun(stores: Stores, protocol: string, instruction: string, label: string): StepPresentation {
+  return {
+    instruction,
+    action: relabel(switchProtocol(protocol), label),
+    ...(hasSharedWork(stores) && { confirmation: tryNextText.value.buttons.erase }),
+  };
+}
+
+function inviteOnce(id: string): Action {
+  return {
+    label: () => actionText.value.invite,
+    perform: controlRoom(({ groups }, stores) => {
+      toggleRoomCode.perform(stores);
+      return groups.finishExperiments([id]);
+    }),
+  };
+}
+
+/** Returns an action under a label that fits the card, and without the style or state of its usual button. */
+function relabel({ perform, isAvailable, disabledReason }: Omit<Action, 'label'>, label: string): Action {
+  return {
+    label: () => label,
+    perform,
+    ...(isAvailable && { isAvailable }),
+    ...(disabledReason && { disabledReason }),
+  };
+}

@@ -1,0 +1,92 @@
+import type { NodeId } from '@quorate/protocols/core';
+import { isDown, isSpare, type Situation, type Voter } from './situation.js';
+
+/** One thing that the table is asked to do. */
+export type Step =
+  /** `watch` awaits an experiment's outcome, and `wait` a cluster that is ready for its action. */
+  | { readonly kind: 'watch' | 'wait' }
+  | { readonly kind: 'resume' | 'heal' | 'invite' | 'chooseLab' | 'startOver' }
+  | { readonly kind: 'switch'; readonly protocol: string }
+  /** `value` is an index into the room's preset values. Without a `node`, anybody may submit it. */
+  | { readonly kind: 'submit'; readonly value: number; readonly node?: NodeId }
+  /** Two nodes submit different values at the same instant. */
+  | { readonly kind: 'race'; readonly nodes: readonly NodeId[] }
+  | { readonly kind: 'partition'; readonly nodes: readonly NodeId[] }
+  | { readonly kind: NodeStepKind; readonly nodes: readonly NodeId[] }
+  | { readonly kind: 'openTab' | 'takeOver' | 'closeTab'; readonly node: NodeId }
+  /** An absent person returns, with the `spares` in their tab. If `isOptional`, the table may go on without them. */
+  | {
+      readonly kind: 'return';
+      readonly node: NodeId;
+      readonly spares: readonly NodeId[];
+      readonly isOptional: boolean;
+    };
+
+/** What people do to their own nodes, and anybody to a spare. */
+export type NodeStepKind = 'crash' | 'restart' | 'lie' | 'collude' | 'stopLying';
+
+/** A condition of an experiment. Returns the step that establishes it, or null if it holds. */
+export type Need = (situation: Situation) => Step | null;
+
+export const watch: Step = { kind: 'watch' };
+export const wait: Step = { kind: 'wait' };
+
+/** Returns a step for the spares among some voters or, if there are none, for the people. Returns null for no voters. */
+export function stepFor(kind: NodeStepKind, voters: readonly Voter[]): Step | null {
+  const actors = voters.some(isSpare) ? voters.filter(isSpare) : voters;
+  return actors.length === 0 ? null : { kind, nodes: actors.map(({ id }) => id) };
+}
+
+/** Returns the next step towards having every voter up, or null if they are. */
+export function bringBack({ voters, quorum }: Situation, mayGoOnWithout = true): Step | null {
+  const restart = stepFor(
+    'restart',
+    voters.filter(({ state }) => state === 'crashed'),
+  );
+  if (restart !== null) return restart;
+  const absent = voters.filter(({ state }) => state === 'absent');
+  const node = (absent.find(isSpare) ?? absent[0])?.person;
+  if (node === undefined) return voters.every(({ state }) => state === 'up') ? null : wait;
+  const spares = absent.flatMap((voter) => (isSpare(voter) && voter.person === node ? voter.id : []));
+  return {
+    kind: 'return',
+    node,
+    spares,
+    isOptional: mayGoOnWithout || voters.length - absent.length < quorum,
+  };
+}
+
+export function lacksQuorum({ voters, quorum }: Situation): boolean {
+  return voters.filter((voter) => !isDown(voter)).length < quorum;
+}
+
+export const everyone: Need = (situation) => bringBack(situation);
+
+export const aQuorum: Need = (situation) => (lacksQuorum(situation) ? bringBack(situation) : null);
+
+export const workingLinks: Need = ({ linkFaults }) => (linkFaults.length > 0 ? { kind: 'heal' } : null);
+
+export const fixedVoters: Need = ({ isChangingVoters }) => (isChangingVoters ? wait : null);
+
+/** Returns the condition that only the voters that `isWanted` are Byzantine. */
+export function noLiarsExcept(isWanted: (voter: Voter, situation: Situation) => boolean): Need {
+  return (situation) =>
+    stepFor(
+      'stopLying',
+      situation.up.filter((voter) => voter.strategies.length > 0 && !isWanted(voter, situation)),
+    );
+}
+
+export const noLiars = noLiarsExcept(() => false);
+
+/** Asks anybody to submit a value, unless one is on its way. A spare has no user, so some person's node must be running. */
+export function submit(situation: Situation, value: number): Step {
+  const people = situation.voters.filter((voter) => !isSpare(voter));
+  if (people.every(isDown)) return bringBack({ ...situation, voters: people }) ?? wait;
+  return situation.hasPendingCommand ? watch : { kind: 'submit', value };
+}
+
+/** Returns the running voters other than the leader, with the spares first, so that a lone visitor's own node is the last. */
+export function listFollowers({ up, leader }: Situation): readonly Voter[] {
+  return up.filter((voter) => voter !== leader).sort((a, b) => Number(isSpare(b)) - Number(isSpare(a)));
+}

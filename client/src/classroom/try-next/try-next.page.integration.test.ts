@@ -1,0 +1,100 @@
+import { isFull } from '@quorate/protocols/testing/suite.js';
+import { beforeEach, expect, test } from 'vitest';
+import { SuggestedTable } from '../../../testing/live/suggested-table.js';
+import { stubBrowser } from '../../../testing/live/virtual-browser.js';
+import { performAction } from '../../workbench/actions/action.js';
+import { skipSuggestion } from './actions.js';
+import { experiments, identify } from './experiments.js';
+
+beforeEach(() => stubBrowser());
+
+const timeout = 300_000;
+
+test('four friends get from the first command to two colluding replicas, and each lie is the other value', {
+  timeout,
+}, async () => {
+  const table = await new SuggestedTable(4, 1).start();
+  const listFirstProposals = () =>
+    [...table.anyone.stores.viewStore.now.value.narration.proposals.values()]
+      .flatMap(({ sequence, epoch, commands }) => (sequence === 1 && epoch === 0 ? commands[0]?.text : []))
+      .sort();
+  await table.followUntilDone('pbft/lyingPrimary');
+  expect(listFirstProposals()).toEqual(['soup', 'tea']);
+  await table.followUntilDone('pbft/collusion');
+  expect(listFirstProposals()).toEqual(['soup', 'tea']);
+  expect(table.taken).toEqual([
+    'raft/commit submit',
+    'raft/loseLeader closeTab',
+    'raft/comeBack return',
+    'raft/loseQuorum crash',
+    'raft/loseQuorum submit',
+    'raft/regainQuorum restart',
+    'raft/partition partition',
+    'raft/heal heal',
+    'raft/lyingLeader lie',
+    'raft/lyingLeader submit',
+    'pbft/lyingBackup switch',
+    'pbft/lyingBackup lie',
+    'pbft/lyingBackup submit',
+    'pbft/lyingPrimary startOver',
+    'pbft/lyingPrimary lie',
+    'pbft/lyingPrimary race',
+    'pbft/collusion startOver',
+    'pbft/collusion collude',
+    'pbft/collusion race',
+  ]);
+});
+
+test.each(isFull ? [1, 2, 3, 4, 5, 6] : [1])(
+  'a table of %i can do every experiment',
+  { timeout },
+  async (size) => {
+    const table = await new SuggestedTable(size, 1).start();
+    await table.followUntilDone('zab/comeBack');
+    const all = experiments.map(identify).filter((id) => id !== 'recover');
+    expect(table.listFinished()).toEqual(all.sort());
+    expect(await table.awaitSuggestion()).toBeNull();
+    // A lone visitor's tab takes all spares along.
+    if (size === 1) expect(table.taken.filter((step) => step.endsWith('closeTab'))).toEqual([]);
+  },
+);
+
+test('a skip and an unprompted experiment count on every phone, after a new run and after every tab has closed', async () => {
+  const table = await new SuggestedTable(3, 1).start();
+  const first = (await table.awaitSuggestion()) ?? expect.fail('no suggestion');
+  performAction(skipSuggestion(first), table.anyone.stores);
+  expect((await table.awaitSuggestion())?.experiment.question).toBe('loseLeader');
+  await table.room.waitFor(table.anyone.tab.quorate.groups.restart({ protocol: 'zab' }));
+  await table.awaitSuggestion();
+  await table.room.waitFor(table.anyone.tab.quorate.broadcast('bulgogi'));
+  await table.awaitSuggestion();
+  for (const phone of table.phones) table.close(phone);
+  await table.pass(1_000);
+  for (const phone of table.phones) table.bringBack(phone);
+  await table.awaitSuggestion();
+  for (const phone of table.phones)
+    expect(table.listFinished(phone)).toEqual(['raft/commit', 'raft/invite', 'zab/commit']);
+});
+
+test('declining a protocol skips all of its experiments', async () => {
+  const table = await new SuggestedTable(4, 1).start();
+  await table.finish(...experiments.filter(({ protocol }) => protocol === 'raft').map(identify));
+  const offer = (await table.awaitSuggestion()) ?? expect.fail('no suggestion');
+  expect(offer.step).toEqual({ kind: 'switch', protocol: 'pbft' });
+  performAction(skipSuggestion(offer), table.anyone.stores);
+  expect((await table.awaitSuggestion())?.step).toEqual({ kind: 'chooseLab' });
+});
+
+test('the leader is to close a tab only once a quorum would survive that', async () => {
+  const table = await new SuggestedTable(4, 1).start();
+  await table.followUntilDone('raft/commit');
+  const leader = table.anyone.tab.quorate.status().leader;
+  const follower = table.phones.find(({ tab }) => tab.id !== leader) ?? expect.fail('no follower');
+  await table.room.waitFor(follower.tab.quorate.crash());
+  expect(await table.awaitSuggestion()).toMatchObject({
+    step: { kind: 'restart', nodes: [follower.tab.id] },
+  });
+  expect(table.read(follower)?.instruction).toBe('First, restart your node.');
+  await table.follow();
+  expect((await table.awaitSuggestion())?.step.kind).toBe('closeTab');
+});

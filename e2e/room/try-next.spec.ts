@@ -1,0 +1,102 @@
+import { expect, type Page } from '@playwright/test';
+import { test } from '../support/live.js';
+
+const patiently = { timeout: 90_000 };
+test.describe.configure({ timeout: 600_000 });
+
+// Playwright disables the pop-up blocker by default.
+test.use({
+  launchOptions: [
+    async ({ launchOptions }, use) =>
+      use({ ...launchOptions, ignoreDefaultArgs: ['--disable-popup-blocking'] }),
+    { scope: 'worker' },
+  ],
+});
+
+const getCard = (page: Page) => page.getByRole('region', { name: 'Try next' });
+const getNarration = (page: Page) => page.getByRole('region', { name: 'Narration' });
+
+/** Waits for an instruction, and presses the card's button. */
+async function follow(page: Page, instruction: string | RegExp): Promise<void> {
+  await expect(getCard(page)).toContainText(instruction, patiently);
+  await getCard(page)
+    .getByRole('button', { name: /^Try next: / })
+    .click();
+}
+
+/** Takes the three actions from the first screen to a closed leader. */
+async function closeLeader(page: Page, url: string): Promise<void> {
+  await page.goto(url);
+  await page.getByRole('button', { name: 'Start a cluster' }).click();
+  await follow(page, 'Submit “pizza”.');
+  const [tab] = await Promise.all([
+    page.context().waitForEvent('page', patiently),
+    follow(page, 'Open a leader in its own tab'),
+  ]);
+  await expect(getCard(tab)).toContainText('You lead, so close this tab.', patiently);
+  await expect(getNarration(tab)).toContainText(/transfer|handed/, patiently);
+  await tab.close();
+  await expect(getNarration(page)).toContainText(/(crashed|closed).*the new leader/, patiently);
+  await expect(getCard(page)).toContainText('Will the old leader lead again?', patiently);
+}
+
+test('a lone visitor closes a real leader’s tab with the third action, and a reload keeps the progress', async ({
+  page,
+  server,
+}) => {
+  await closeLeader(page, server.url);
+  await page.reload();
+  await expect(getCard(page)).toContainText(/Will the old leader lead again|Invite your friends/, patiently);
+});
+
+test('the suggestions alone lead from Start a cluster to two colluding replicas @full', async ({
+  page,
+  server,
+}) => {
+  await closeLeader(page, server.url);
+  await follow(page, /Restart \w+\./);
+  await follow(page, 'Invite your friends.');
+  await page.keyboard.press('Escape');
+  await follow(page, /Crash \w+ and \w+\./);
+  await follow(page, 'Submit “tea”.');
+  await follow(page, /Restart \w+ and \w+\./);
+  await follow(page, 'off from the rest');
+  await follow(page, 'Heal the network.');
+  await follow(page, /Make .* lie\./);
+  await follow(page, 'Submit “soup”.');
+  await expect(getNarration(page)).toContainText('Raft tolerates only crashes', patiently);
+  await follow(page, 'Switch to PBFT.');
+  await follow(page, /Make .* lie\./);
+  await follow(page, 'Submit “pizza”.');
+  await follow(page, 'start over');
+  await follow(page, /Make .* lie\./);
+  await follow(page, 'at once');
+  await follow(page, 'start over');
+  await follow(page, /Make (?!your)\w+( and \w+)? collude\./);
+  await follow(page, 'Make your node collude.');
+  await follow(page, 'at once');
+  await expect(getNarration(page)).toContainText(/violated.*(tea.*soup|soup.*tea)/, patiently);
+  await expect(getCard(page)).toContainText('Play a lab.', patiently);
+});
+
+test('on a phone, the card keeps its place, and can be skipped, hidden and shown again', async ({
+  page,
+  server,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto(server.url);
+  await page.getByRole('button', { name: 'Start a cluster' }).click();
+  const card = getCard(page);
+  await expect(card).toContainText('Submit “pizza”.', patiently);
+  const place = await card.boundingBox();
+  await card.getByLabel('Skip or hide').click();
+  await card.getByRole('button', { name: 'Skip this experiment' }).click();
+  await expect(card).toContainText('Who will lead next?', patiently);
+  expect(await card.boundingBox()).toEqual(place);
+  await card.getByLabel('Skip or hide').click();
+  await card.getByRole('button', { name: 'Hide suggestions' }).click();
+  await expect(card).toBeHidden();
+  await page.locator('.top-bar summary').last().click();
+  await page.getByRole('button', { name: 'Show suggestions' }).click();
+  await expect(card).toContainText('Who will lead next?');
+});
