@@ -64,14 +64,20 @@ export function clusterLogs({ rows: given, leader, heading, columns }: ClusterLo
   const hasProgress = rows.some(({ progress }) => progress !== undefined);
   const draw = (box: Box) => {
     const available = box.width - nameWidth - 2;
-    const height = lineHeight + rows.length * maxRowHeight + bandGap;
+    const space = box.height + bandGap - legendHeight;
     const bands = columns
       ? [columns.map((label, i) => ({ index: i + 1, label, width: available / columns.length }))]
-      : chooseBands(rows, available, Math.floor((box.height + bandGap - legendHeight) / height));
+      : chooseBands(rows, available, Math.floor(space / (measureClusterLogs(rows.length) + bandGap)));
+    const height = Math.min(
+      lineHeight + rows.length * maxRowHeight + bandGap,
+      bands.length > 1 ? space / bands.length : box.height + bandGap,
+    );
     const used = bands.length * height - bandGap;
-    const hasLegend = hasProgress && used + legendHeight <= box.height;
+    const hasLegend = hasProgress && used + legendHeight <= box.height + 1;
     return [
-      ...bands.flatMap((band, i) => drawBand(band, { ...box, y: box.y + i * height })),
+      ...bands.flatMap((band, i) =>
+        drawBand(band, { ...box, y: box.y + i * height, height: height - bandGap }),
+      ),
       ...(hasLegend ? drawLegend(leader ?? '', { ...box, y: box.y + used, height: legendHeight }) : []),
     ];
   };
@@ -90,7 +96,7 @@ export function clusterLogs({ rows: given, leader, heading, columns }: ClusterLo
       heading,
       nameWidth,
       legend: null,
-    }).draw({ ...box, height: Math.min(box.height, lineHeight + fitted.length * maxRowHeight) });
+    }).draw(box);
   };
   return { minSize: { width: 220, height: measureClusterLogs(rows.length) }, draw };
 }

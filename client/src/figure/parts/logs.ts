@@ -126,9 +126,9 @@ export function logs(spec: Logs): Panel {
         return [drawText(text, centre, { tone: 'muted' })];
       const frame = {
         x: getX(i),
-        y: box.y,
+        y: box.y + 1,
         width: getX(i + 1) - getX(i),
-        height: lineHeight + (rows.length - 1) * rowHeight + height + 3,
+        height: lineHeight + (rows.length - 1) * rowHeight + height + 2,
       };
       return [
         drawBox(frame, 'thick', 'fault', 5),

@@ -58,19 +58,28 @@ export function arrangeColumns(
   });
 }
 
-/** Returns a node's messages of one kind if two receivers each lack a message that the other gets. */
+/** Returns a node's first messages with the same kind and number of which two receivers get different ones. */
 function listConflicting(arrows: readonly PlacedArrow[], node: string): readonly PlacedArrow[] {
   const sent = arrows.filter(({ from }) => from === node);
   const lacks = ({ to }: PlacedArrow, { label }: PlacedArrow): boolean =>
     !sent.some((each) => each.to === to && each.label === label);
-  const differ = (a: PlacedArrow, b: PlacedArrow): boolean =>
-    a.tone !== b.tone && getKind(a) === getKind(b) && lacks(a, b) && lacks(b, a);
-  return sent.filter((a) => sent.some((b) => differ(a, b)));
+  const listVersions = (arrow: PlacedArrow) => sent.filter((each) => getSubject(each) === getSubject(arrow));
+  const first = sent.find((a) =>
+    listVersions(a).some((b) => a.tone !== b.tone && lacks(a, b) && lacks(b, a)),
+  );
+  return first === undefined ? [] : listVersions(first);
 }
 
-/** Returns the start of a message's label, without its number and its value. */
-export function getKind({ label = '' }: TimedArrow): string {
-  return label.replace(/(?:[,\n]| #?\d).*/s, '');
+/** Returns the start of a message's label, without its value. */
+function getSubject({ label = '' }: TimedArrow): string {
+  return label.replace(/[,\n].*/s, '');
+}
+
+/** Returns the start of a message's label, without its value and its number. */
+export function getKind(arrow: TimedArrow): string {
+  return getSubject(arrow)
+    .replace(/(?:^| )#?\d\S*/g, '')
+    .trim();
 }
 
 /** Returns the index of the latest column with conflicting proposals, or else with conflicting votes, or -1. */

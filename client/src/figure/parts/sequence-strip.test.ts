@@ -62,3 +62,11 @@ test('does not take two proposals that every replica receives for a lie', () => 
   const arrows = [...send('PRE-PREPARE 1, pizza', 'ab ac', 0), ...send('PRE-PREPARE 2, soup', 'ab ac', 0, 2)];
   expect(listTexts(arrows, 'a')).toEqual(['PRE-PREPARE']);
 });
+
+test('shows the first of two lies that were sent together', () => {
+  const second = [
+    ...send('PRE-PREPARE 2, soup', 'ab', 0, 2),
+    ...send('PRE-PREPARE 2, no-op', 'ac', 0, 'muted'),
+  ];
+  expect(listTexts([...lie, ...second], 'a').slice(0, 2)).toEqual(['pizza', 'soup']);
+});

@@ -51,7 +51,7 @@ type ShownColumn = MeasuredColumn & { readonly x: number; readonly index: number
 
 /** As wide as the names beside the logs, so that both figures line up. */
 const nameWidth = 68;
-const widths = { idle: 16, min: 40, heading: 104, value: 60, omission: 22 };
+const widths = { idle: 16, min: 40, heading: 120, value: 60, omission: 22 };
 const laneHeights = { min: lineHeight + 1, max: 36 };
 /** The height of the headings above the lanes, and of the captions below them. */
 const margin = lineHeight + 9;
@@ -108,7 +108,7 @@ export function sequenceStrip({ lanes, arrows, events }: SequenceStrip): Panel {
       ...shown.flatMap(({ x, events }) =>
         events.map((event) => drawEventMark(event, { x, y: getY(event.at) })),
       ),
-      ...drawCaptions(shown, box.x, right, captionY),
+      ...drawCaptions(shown, lanes, box.x, right, captionY),
     ];
   };
   return { minSize: { width: 220, height: measureSequenceStrip(lanes.length).min }, draw };
@@ -214,6 +214,7 @@ function drawEventMark({ tone, paint }: TimedEvent, centre: Point): Shape {
 /** Names the last event of each column below the lanes. Where two names would touch, the later one stays. */
 function drawCaptions(
   shown: readonly ShownColumn[],
+  lanes: readonly StripLane[],
   left: number,
   right: number,
   y: number,
@@ -222,11 +223,13 @@ function drawCaptions(
   return shown.toReversed().flatMap(({ x, events }) => {
     const event = events.at(-1);
     if (event === undefined) return [];
-    const half = estimateWidth(event.text) / 2;
+    const name = lanes.find(({ id }) => id === event.at)?.name ?? '';
+    const text = `${truncate(name, nameWidth)}: ${event.text}`;
+    const half = estimateWidth(text) / 2;
     const centre = clamp(Math.min(x, limit - half), left + half, right - half);
     if (centre + half > limit || centre + half < x) return [];
     limit = centre - half - 10;
-    return drawText(event.text, { x: centre, y }, { tone: event.tone ?? 'plain' });
+    return drawText(text, { x: centre, y }, { tone: event.tone ?? 'plain' });
   });
 }
 

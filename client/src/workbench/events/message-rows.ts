@@ -80,14 +80,14 @@ export function listRecentArrows(view: Messages, scope: Scope, toArrow: ToArrow)
 export function listLaneEvents(
   { eventLog }: ViewState,
   { nodes, untilMs }: Scope,
-  { roles, wording }: ProtocolText,
+  { roles }: ProtocolText,
 ): readonly TimedEvent[] {
-  return eventLog.flatMap(({ node: at, atMs, code, data, epoch }): readonly TimedEvent[] => {
+  return eventLog.flatMap(({ node: at, atMs, code, data }): readonly TimedEvent[] => {
     if (atMs > untilMs || !nodes.includes(at)) return [];
     if (code === 'crashed') return [{ at, atMs, text: figureText.value.crashed, tone: 'fault' }];
     if (code === 'restarted') return [{ at, atMs, text: messagesText.value.restarted }];
     const [kind, role = ''] = code.split(':');
     if (kind !== 'role' || (data['leader'] ?? at) !== at) return [];
-    return [{ at, atMs, text: `${getOwn(roles, role) ?? role}, ${wording.epochLabel(epoch)}` }];
+    return [{ at, atMs, text: getOwn(roles, role) ?? role }];
   });
 }

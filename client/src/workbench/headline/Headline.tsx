@@ -28,7 +28,11 @@ export function Headline({ replacement }: { readonly replacement?: string | unde
     if (ref.current !== null) applyFirstFit(ref.current);
   }, [ref, size, text, why, isViolation]);
   return (
-    <section class={isViolation ? 'headline violated' : 'headline'} aria-label={narrationText.value.title}>
+    <section
+      class={isViolation ? 'headline violated' : 'headline'}
+      data-violated={isViolation}
+      aria-label={narrationText.value.title}
+    >
       <div ref={ref} class="headline-text" aria-live="polite" aria-atomic="true">
         {text !== '' && (
           <h1 class={headline?.isWaiting && !isReplaced ? 'past' : undefined}>

@@ -13,7 +13,7 @@ export const sideFigureWidth = 470;
 /** Number of rows that stay in view where space is short. The half row shows that the others can be scrolled. */
 const minVisibleRows = 5.5;
 
-/** Returns the CSS height of a figure in the side column, whose width decides how much the figure is magnified. */
+/** Returns the CSS height of a figure whose container's width decides how much it is magnified. */
 export function formatSideHeight(height: number): string {
   const em = height / fontSize;
   return `clamp(${em}em, ${(100 * height) / sideFigureWidth}cqw, ${em * maxFontSizeRem}rem)`;

@@ -122,12 +122,13 @@ function showConflict(actor: ClusterActor, { length, getCell }: LogSource = empt
   return isConflicting ? { ...actor, value, tone, isTentative: false } : actor;
 }
 
-/** Returns the responding leader with the highest term. Only a leader reports `progress`. */
+/** Returns the responding leader with the highest term, unless its log is empty. Only a leader reports `progress`. */
 function findNewestLeader(members: readonly Member[]): Member | undefined {
   const getEpoch = ({ node }: Member): number => node?.observation?.epoch ?? 0;
-  return members
+  const [leader] = members
     .filter((member) => isResponding(member) && findReport(member)?.observation.progress !== undefined)
-    .sort((a, b) => getEpoch(b) - getEpoch(a))[0];
+    .sort((a, b) => getEpoch(b) - getEpoch(a));
+  return leader?.node?.observation?.lastIndex === 0 ? undefined : leader;
 }
 
 function getSource(stores: Stores): PictureSource {
