@@ -30,7 +30,9 @@ test('the protocol changes in two taps, or after a warning if that erases work',
   await page.evaluate(() => window.quorate.start({ protocol: 'raft' }));
   await expect(getNodeRows(page).filter({ hasText: /term [1-9]/ })).toHaveCount(4);
   await page.getByLabel('Protocol: Raft').click();
-  await page.getByRole('button', { name: 'PBFT' }).click();
+  const pbft = page.getByRole('button', { name: 'PBFT', exact: true });
+  await expect(pbft).toHaveAccessibleDescription(/Survives liars/);
+  await pbft.click();
   await page.getByLabel('Protocol: PBFT').waitFor();
   await getActionBar(page).getByRole('button', { name: 'tea' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('is committed');

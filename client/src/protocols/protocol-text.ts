@@ -30,6 +30,8 @@ export type ProtocolSpecificText = SharedText & {
   readonly name: string;
   /** One line about the protocol's guarantees, for the lobby. */
   readonly description: string;
+  /** A few words on the faults that it tolerates, for the protocol menu. */
+  readonly survives?: string;
   readonly wording?: Partial<Wording>;
   /** Translated names of message kinds. */
   readonly messageNames?: Labels;

@@ -64,13 +64,15 @@ const OpenSubmenu = createContext<readonly [id: string | null, setId: (id: strin
 
 type SubmenuProps = {
   readonly title: string;
+  /** A second line under the title. */
+  readonly description?: string | undefined;
   /** Makes it an ordinary item while it is closed. Replacing the item instead would lose a press that has begun. */
   readonly onChoose?: (() => void) | undefined;
   readonly children: ComponentChildren;
 };
 
 /** A menu item that replaces the menu's content with its children. Submenus cannot be nested. */
-export function Submenu({ title, onChoose, children }: SubmenuProps) {
+export function Submenu({ title, description, onChoose, children }: SubmenuProps) {
   const id = useId();
   const [openId, setOpenId] = useContext(OpenSubmenu);
   const isOpen = openId === id;
@@ -82,9 +84,19 @@ export function Submenu({ title, onChoose, children }: SubmenuProps) {
         type="button"
         class={isOrdinary ? 'button' : 'button keeps-menu-open'}
         aria-expanded={isOrdinary ? undefined : isOpen}
+        aria-describedby={description && id}
         onClick={isOrdinary ? onChoose : () => setOpenId(isOpen ? null : id)}
       >
-        {title}
+        {description === undefined ? (
+          title
+        ) : (
+          <div>
+            {title}
+            <small id={id} aria-hidden="true">
+              {description}
+            </small>
+          </div>
+        )}
         {!isOrdinary && <span aria-hidden="true">{isOpen ? '‹' : '›'}</span>}
       </button>
       {isOpen && children}

@@ -193,7 +193,7 @@ const byzantineReasons: Claims = {
     real.running.some(
       (node) => node.strategies.includes('equivocating') && (!node.isLeader || real.isStale(node)),
     ),
-  'Submit again: a colluding primary can break agreement': ({ real }) =>
+  'A colluding primary can break agreement on the next command': ({ real }) =>
     real.running.some(({ isLeader, strategies }) => isLeader && strategies.includes('colluding')),
   'Forged votes fail the signature check, but the forger’s own vote counts': ({ real }) =>
     real.running.some(({ strategies }) => strategies.includes('forge-votes')),

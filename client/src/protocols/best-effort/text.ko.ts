@@ -5,6 +5,7 @@ import type { bestEffortText } from './text.js';
 export const bestEffort: typeof bestEffortText.value = {
   name: '최선 노력 브로드캐스트',
   description: '송신자가 다운되지 않으면 모든 노드에 전달됩니다',
+  survives: '송신자만 다운되지 않으면 전달합니다',
   spreadsWhy: (by) =>
     `${appendKoreanParticle(by, '이/가')} 노드마다 차례로 사본을 보냅니다. 지금 다운되면 못 보낸 사본은 사라집니다.`,
   senderCrashedWhy: '최선 노력(best-effort) 브로드캐스트에는 중계가 없어 송신자가 보낸 사본만 도착합니다.',

@@ -6,6 +6,7 @@ import type { BroadcastText } from '../common/broadcast/text.js';
 export const bestEffortText = defineText('bestEffort', {
   name: 'Best-effort broadcast',
   description: 'all nodes deliver, unless the sender crashes',
+  survives: 'Survives any crash but the sender’s',
   spreadsWhy: (by: string) =>
     `${by} sends a copy to each node in turn. A crash now would lose the unsent copies.`,
   senderCrashedWhy: 'Best-effort broadcast has no relays. Only copies from the sender can still arrive.',

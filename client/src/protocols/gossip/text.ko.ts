@@ -17,6 +17,7 @@ const neighbourDown: { readonly [why: string]: string } = {
 export const gossip: typeof gossipText.value = {
   name: '가십',
   description: '스스로 복구되는 스패닝 트리로 퍼뜨립니다(Plumtree)',
+  survives: '노드마다 적은 메시지로 다운을 견딥니다',
   spreadsWhy: (by) =>
     `${appendKoreanParticle(by, '이/가')} 몇몇 이웃에 보내면 이웃이 중계합니다. 나머지는 타임아웃 뒤에 요청합니다.`,
   senderCrashedWhy: '가십(gossip)에서는 받은 노드마다 자기 이웃에 메시지를 중계하거나 ID를 알립니다.',

@@ -21,6 +21,7 @@ const neighbourDown: { readonly [why: string]: string } = {
 export const gossipText = defineText('gossip', {
   name: 'Gossip',
   description: 'gossip over a self-repairing spanning tree (Plumtree)',
+  survives: 'Survives crashes, with few messages per node',
   spreadsWhy: (by: string) =>
     `${by} sends it to a few neighbours, which relay it. Others request it after a timeout.`,
   senderCrashedWhy: 'In gossip, every receiver relays or announces a message to its own neighbours.',

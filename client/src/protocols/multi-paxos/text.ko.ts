@@ -7,6 +7,7 @@ import type { multiPaxosText } from './text.js';
 export const multiPaxos: typeof multiPaxosText.value = {
   name: 'Multi-Paxos',
   description: '슬롯마다 Paxos로 값을 선택해 로그를 복제합니다',
+  survives: '소수가 다운돼도 로그에 합의합니다',
   indices: { lastIndex: '마지막 슬롯', commitIndex: '선택', appliedIndex: '적용' },
   roles: {
     preparing: '1단계: 준비',

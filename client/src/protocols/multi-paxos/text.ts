@@ -11,6 +11,7 @@ import type { LogText } from '../common/log/describe.js';
 export const multiPaxosText = defineText('multiPaxos', {
   name: 'Multi-Paxos',
   description: 'a replicated log, with one Paxos instance per slot',
+  survives: 'Survives crashes of a minority, for a whole log',
   indices: { lastIndex: 'last slot', commitIndex: 'chosen', appliedIndex: 'applied' },
   roles: {
     preparing: 'phase 1: prepare',

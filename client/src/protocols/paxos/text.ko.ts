@@ -11,6 +11,7 @@ import type { ballotsText, paxosText } from './text.js';
 export const paxos: typeof paxosText.value = {
   name: 'Paxos',
   description: '두 단계를 거쳐 값 하나에 합의합니다',
+  survives: '소수가 다운돼도 값 하나에 합의합니다',
   indices: {},
   roles: {
     acceptor: '수락자',

@@ -13,6 +13,7 @@ import type { ConsensusText } from '../protocol-text.js';
 export const paxosText = defineText('paxos', {
   name: 'Paxos',
   description: 'consensus on a single value, in two phases',
+  survives: 'Survives crashes of a minority, for one value',
   indices: {},
   roles: {
     acceptor: 'acceptor',

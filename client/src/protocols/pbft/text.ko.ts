@@ -21,6 +21,7 @@ const viewChangeReasons: { readonly [reason: string]: string } = {
 export const pbft: typeof pbftText.value = {
   name: 'PBFT',
   description: '노드 3f + 1개 중 f개가 비잔틴(Byzantine)이어도 로그를 복제합니다',
+  survives: '3분의 1 미만의 노드가 거짓말해도 견딥니다',
   indices: { appliedIndex: '실행한 명령' },
   roles: {
     primary: '프라이머리',

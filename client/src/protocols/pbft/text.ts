@@ -27,6 +27,7 @@ const carriedOver = (proposals: number): string =>
 export const pbftText = defineText('pbft', {
   name: 'PBFT',
   description: 'a replicated log that tolerates f Byzantine nodes among 3f + 1',
+  survives: 'Survives liars, if fewer than a third',
   indices: { appliedIndex: 'commands executed' },
   roles: {
     primary: 'primary',

@@ -37,6 +37,7 @@ const roles: { readonly [role: string]: string } = {
 export const raft: typeof raftText.value = {
   name: 'Raft',
   description: '리더를 선출해 로그를 복제합니다',
+  survives: '소수의 다운은 견디지만 거짓말은 못 견딥니다',
   indices: { lastIndex: '마지막 인덱스', commitIndex: '커밋 인덱스', appliedIndex: '적용 인덱스' },
   roles: {
     follower: '팔로워',

@@ -44,6 +44,7 @@ export type RaftElectionStep = 'pre-vote' | 'election' | 'split-vote' | 'transfe
 export const raftText = defineText('raft', {
   name: 'Raft',
   description: 'a replicated log with an elected leader',
+  survives: 'Survives crashes of a minority, but no liar',
   indices: { lastIndex: 'lastLogIndex', commitIndex: 'commitIndex', appliedIndex: 'lastApplied' },
   roles: {
     follower: 'follower',

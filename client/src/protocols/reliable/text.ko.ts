@@ -11,6 +11,7 @@ import type { reliableText, suspicionText } from './text.js';
 export const reliable: typeof reliableText.value = {
   name: '신뢰성 브로드캐스트',
   description: '한 정상 노드에 전달되면 모든 정상 노드에 전달됩니다',
+  survives: '송신자가 다운돼도 전달합니다',
   spreadsWhy: (by) =>
     `${appendKoreanParticle(by, '이/가')} 노드마다 차례로 사본을 보냅니다. 도중에 다운되면 받은 노드가 이어서 보냅니다.`,
   senderCrashedWhy: '신뢰성(reliable) 브로드캐스트에서는 송신자의 다운을 의심하는 노드가 대신 중계합니다.',

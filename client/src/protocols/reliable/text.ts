@@ -14,6 +14,7 @@ import type { BroadcastText } from '../common/broadcast/text.js';
 export const reliableText = defineText('reliable', {
   name: 'Reliable broadcast',
   description: 'all correct nodes deliver, or none does',
+  survives: 'Survives the sender’s crash too',
   spreadsWhy: (by: string) =>
     `${by} sends a copy to each node in turn. After a crash, its receivers would take over.`,
   senderCrashedWhy:

@@ -24,6 +24,7 @@ const reasons: { readonly [reason: string]: string } = {
 export const zab: typeof zabText.value = {
   name: 'ZAB',
   description: 'ZooKeeper의 원자적 브로드캐스트. 로그가 가장 최신인 노드가 리더가 됩니다',
+  survives: '소수의 다운을 견딥니다(ZooKeeper)',
   indices: { lastIndex: '마지막', commitIndex: '커밋', appliedIndex: '전달' },
   roles: {
     looking: '선출 중',

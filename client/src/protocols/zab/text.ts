@@ -28,6 +28,7 @@ const reasons: { readonly [reason: string]: string } = {
 export const zabText = defineText('zab', {
   name: 'ZAB',
   description: 'ZooKeeper’s atomic broadcast: the most up-to-date node leads',
+  survives: 'Survives crashes of a minority, in ZooKeeper',
   indices: { lastIndex: 'last', commitIndex: 'committed', appliedIndex: 'delivered' },
   roles: {
     looking: 'election',

@@ -165,7 +165,7 @@ function explainAttack(
   const { faulty, limit } = countFaults(run, nodes);
   if (isDecided) {
     if (strategy === 'colluding' && effect === '' && limit !== null)
-      return { why: joinSentences(limit, text.submitAgain) };
+      return { why: joinSentences(limit, text.mayBreak) };
     const { awaitedLeader } = progress;
     if (limit !== null && toleratesByzantine(stores.cluster))
       return {

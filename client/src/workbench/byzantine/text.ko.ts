@@ -98,7 +98,7 @@ export const behaviour: typeof behaviourText.value = {
   submit: '비잔틴 노드는 규칙을 어깁니다. 그 영향은 다음 명령에서 드러납니다.',
   submitThere: '비잔틴 노드는 규칙을 어깁니다. 그 영향은 그 노드가 값을 보낼 때 드러납니다.',
   needsColluders: (needed) => `노드 ${needed}개가 공모해야 공격을 시작합니다. 그보다 적으면 PBFT가 견딥니다.`,
-  submitAgain: '한 번 더 보내 보세요. 공모하는 프라이머리는 일치성을 깰 수 있습니다.',
+  mayBreak: '공모하는 프라이머리는 다음 명령에서 일치성을 깰 수 있습니다.',
   needsLeader: '엔트리는 리더만 보내므로 팔로워는 거짓말할 기회가 없습니다.',
   sent: (who, parts) => `${subject(who)} ${appendKoreanParticle(listSent(parts), '을/를')} 보냈습니다.`,
   voted: (who, parts) => `${subject(who)} ${listSent(parts)}에 대한 표를 보냈습니다.`,

@@ -117,7 +117,7 @@ export const behaviourText = defineText('behaviour', {
   submitThere: 'A Byzantine node breaks the rules. The next value that it sends will show the effect.',
   needsColluders: (needed: number) =>
     `The attack starts once ${needed} nodes collude, because PBFT tolerates fewer.`,
-  submitAgain: 'Submit again: a colluding primary can break agreement.',
+  mayBreak: 'A colluding primary can break agreement on the next command.',
   needsLeader: 'Only a leader sends entries, so a follower has nothing to lie about.',
   sent: (who: Who, parts: SentValues) => `${who ?? 'You'} sent ${listSent(parts, ', and ')}.`,
   voted: (who: Who, parts: SentValues) => `${who ?? 'You'} sent a vote for ${listSent(parts, ', and for ')}.`,

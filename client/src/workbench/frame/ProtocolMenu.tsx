@@ -1,6 +1,6 @@
 import { listProtocolNames } from '@quorate/protocols/manifest';
 import { canControl, getProtocolKind } from '../../cluster/cluster.js';
-import { getProtocolName } from '../../protocols/registry.js';
+import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
 import { Menu } from '../../ui/Menu.js';
 import { actionText } from '../actions/action.text.js';
 import { ErasingItem } from '../actions/ErasingItem.js';
@@ -39,7 +39,12 @@ export function ProtocolMenu() {
         label={text.protocol(name)}
       >
         {[...protocols].map((each) => (
-          <ProtocolItem key={each} protocol={each} label={getProtocolName(each)} />
+          <ProtocolItem
+            key={each}
+            protocol={each}
+            label={getProtocolName(each)}
+            description={getProtocolView(each).text.value.survives}
+          />
         ))}
         <hr />
         <ProtocolItem protocol={protocol} label={text.startOver} />
@@ -48,8 +53,21 @@ export function ProtocolMenu() {
   );
 }
 
-function ProtocolItem({ protocol, label }: { readonly protocol: string; readonly label: string }) {
-  return <ErasingItem action={switchProtocol(protocol)} title={label} erases={hasSharedWork(useStores())} />;
+type ItemProps = {
+  readonly protocol: string;
+  readonly label: string;
+  readonly description?: string | undefined;
+};
+
+function ProtocolItem({ protocol, label, description }: ItemProps) {
+  return (
+    <ErasingItem
+      action={switchProtocol(protocol)}
+      title={label}
+      description={description}
+      erases={hasSharedWork(useStores())}
+    />
+  );
 }
 
 /** Replaces the displayed run with a new run of a protocol, at the same speed. */

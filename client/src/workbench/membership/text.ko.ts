@@ -55,7 +55,7 @@ export const membership: typeof membershipText.value = {
       `${who === null ? '' : `${summarizeNames(who)} 님이 `}디스크 없이 새 노드로 돌아왔습니다.`,
     noQuorum: '정족수가 모자라 구성을 바꿀 수 없습니다.',
     awaitsReturn: (who) => `${summarizeNames(who)} 님을 기다리거나, 그 노드를 눌러 빼고 계속하세요.`,
-    awaitsRestart: '구성 변경도 로그 엔트리입니다. 다운된 노드를 재시작하세요.',
+    awaitsRestart: '구성 변경도 로그 엔트리이므로 다운된 노드가 돌아오기를 기다립니다.',
     noLeader: '구성을 바꾸려면 리더가 필요합니다.',
     unreachable: '리더가 아직 새 노드에 닿지 못합니다.',
     startingSpares: '예비 노드가 먼저 시작되어야 합니다.',

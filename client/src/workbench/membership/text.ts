@@ -64,7 +64,7 @@ export const membershipText = defineText('membership', {
     noQuorum: 'Without a quorum, the voters cannot change.',
     awaitsReturn: (who: readonly string[]) =>
       `Wait for ${summarizeNames(who)}, or tap their ${pluralize(who.length, 'node', 'nodes')} to go on without them.`,
-    awaitsRestart: 'A membership change is a log entry. Restart a crashed node.',
+    awaitsRestart: 'A membership change is a log entry, so it waits for a crashed node.',
     noLeader: 'Changing the voters needs a leader.',
     unreachable: 'The leader cannot reach the new node yet.',
     startingSpares: 'Spare nodes must start first.',
