@@ -9,6 +9,7 @@ import {
   lacksQuorum,
   listFollowers,
   type Need,
+  noFormerLiarsExcept,
   noLiars,
   noLiarsExcept,
   type Step,
@@ -140,7 +141,7 @@ const heal: Plan = {
 const lyingLeader: Plan = {
   question: 'lyingLeader',
   isPossible: ({ mayLie }) => mayLie,
-  needs: [workingLinks, everyone, noLiarsExcept(isLyingLeader), fixedVoters],
+  needs: [workingLinks, everyone, noFormerLiarsExcept(isLyingLeader), fixedVoters],
   act: (situation) => makeLeaderLie(situation) ?? submit(situation, 2),
   isDone: ({ isViolated, voters }) => isViolated && voters.some(equivocates),
 };
@@ -191,7 +192,7 @@ const collusion: Plan = {
     emptyLogsUnless((now) => listColluders(now).every(colludes)),
     workingLinks,
     everyone,
-    noLiarsExcept((voter, now) => listColluders(now).includes(voter)),
+    noFormerLiarsExcept((voter, now) => listColluders(now).includes(voter)),
   ],
   act: (situation) => {
     if (situation.leader === undefined) return wait;
@@ -241,7 +242,7 @@ const relayBroadcast: Plan = {
 const lyingSender: Plan = {
   question: 'lyingSender',
   isPossible: ({ mayLie }) => mayLie,
-  needs: [workingLinks, everyone, noLiarsExcept((voter, now) => voter === findLyingPerson(now))],
+  needs: [workingLinks, everyone, noFormerLiarsExcept((voter, now) => voter === findLyingPerson(now))],
   act: (situation) => {
     const liar = findLyingPerson(situation);
     if (liar === undefined) return stepFor('lie', listFollowers(situation).slice(-1)) ?? wait;

@@ -56,7 +56,8 @@ function actAtRandom(table: SuggestedTable, pick: Pick): void {
   act();
 }
 
-const fixedSeeds = Array.from({ length: isFull ? 40 : 4 }, (_, i) => i);
+// In seed 22, a follower has lied before the leader does.
+const fixedSeeds = isFull ? Array.from({ length: 40 }, (_, i) => i) : [0, 1, 22];
 
 test.each(listSeeds(fixedSeeds, 20))(
   'seed %i: after random actions, every phone shows the same suggestion, which leads to its outcome',

@@ -27,7 +27,9 @@ export type Voter = {
   readonly observation: Observation | null;
   /** Its announced Byzantine strategies. */
   readonly strategies: readonly ByzantineBehaviourName[];
-  /** When this page saw the latest of them begin, on its own clock. */
+  /** True if it is Byzantine, or has been in this run. */
+  readonly hasLied: boolean;
+  /** When this page saw its latest strategy begin, on its own clock. */
   readonly byzantineSinceMs: number;
 };
 
@@ -73,11 +75,11 @@ export function readSituation(stores: Stores): Situation | null {
   // A hidden tab does not update its view, but must still record what its user does in another tab.
   const isViewCurrent = view.run === run && globalThis.document?.hidden !== true;
   const table = isViewCurrent ? view.narration.nodeTable : cluster.readNodes(run);
-  const announcements = listAnnouncements(stores).filter(({ ended }) => !ended);
+  const announcements = listAnnouncements(stores);
   const voters = status.voters.toSorted().map((id): Voter => {
     const tab = roster.tab(id);
     const person = tab?.holder ?? id;
-    const own = announcements.filter(({ node }) => node === id);
+    const own = announcements.filter(({ node, ended }) => node === id && !ended);
     return {
       id,
       state: getState(table.get(id), tab, roster.tab(person)),
@@ -85,6 +87,7 @@ export function readSituation(stores: Stores): Situation | null {
       tab: tab?.hasOwnTab ? id : person,
       observation: table.get(id)?.observation ?? null,
       strategies: own.map(({ strategy }) => strategy),
+      hasLied: announcements.some(({ node }) => node === id),
       byzantineSinceMs: Math.max(...own.map(({ seenMs }) => seenMs)),
     };
   });

@@ -77,6 +77,14 @@ export function noLiarsExcept(isWanted: (voter: Voter, situation: Situation) => 
     );
 }
 
+/** Like `noLiarsExcept`, for an experiment that needs a violation. The invariants ignore a former liar for the rest of the run. */
+export function noFormerLiarsExcept(isWanted: (voter: Voter, situation: Situation) => boolean): Need {
+  return (situation) =>
+    situation.voters.some((voter) => voter.hasLied && !isWanted(voter, situation))
+      ? { kind: 'startOver' }
+      : null;
+}
+
 export const noLiars = noLiarsExcept(() => false);
 
 /** Asks anybody to submit a value, unless one is on its way. A spare has no user, so some person's node must be running. */
