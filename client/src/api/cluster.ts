@@ -45,6 +45,8 @@ export type NodeInfo = {
   readonly vanished?: true;
   /** The state of the tab's node: not in a run, running, or crashed with the Crash button. */
   readonly nodeState: 'idle' | 'running' | 'crashed';
+  /** The other tab that pressed Crash, while the node is crashed. */
+  readonly crashedBy?: string;
   /** The ids of the tabs to which this tab reports a link. Absent outside a room. */
   readonly links?: readonly string[];
   /** The tab's links that go through a TURN server or the relay. */

@@ -51,6 +51,8 @@ type SlotProps = {
   /** Extra options shown below the lobby's protocol selector. */
   startOptions: NoProps;
 
+  /** Inline content after the headline's reason. */
+  afterReason: NoProps;
   /** Controls beside the sentence of the cluster screen. */
   headlineControls: NoProps;
   /** What to try next: above the action bar on a phone, and above the logs on a laptop. */

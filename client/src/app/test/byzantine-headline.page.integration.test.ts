@@ -99,6 +99,35 @@ test.each([
   },
 );
 
+test.each([
+  ['raft', /(?=.*has “tea”).*has “soup”/],
+  ['zab', /(?=.*has “tea”).*has “soup”/],
+  ['multi-paxos', /(?=.*has “tea”).*has “soup”/],
+  ['pbft', /“tea” is committed\. .* sent (?=.*“soup” to).*“tea” to /],
+] as const)(
+  '%s: a leader lies with an earlier value, and the lie stays on every screen',
+  async (protocol, lie) => {
+    const { phones, leader, student, other, pass } = await openPhones(protocol, 1 / 40);
+    student.stores.commands.sendMessage('soup');
+    await pass(8_000);
+    performAction(adoptStrategy(leader.id, 'equivocating'), leader.stores);
+    await pass(1_000);
+    other.stores.commands.sendMessage('tea');
+    await pass(protocol === 'pbft' ? 300_000 : 15_000);
+    for (const { explain } of phones) expect(explain()).toMatch(lie);
+  },
+);
+
+test('colluders who start after a commit agree on that value as their lie', async () => {
+  const { leader, student, other, pass } = await openPhones('pbft', 1 / 40);
+  student.stores.commands.sendMessage('soup');
+  await pass(8_000);
+  for (const { id, stores } of [leader, student]) performAction(adoptStrategy(id, 'colluding'), stores);
+  await pass(2_000);
+  other.stores.commands.sendMessage('tea');
+  await other.shows(/^Agreement violated at entry 2\. (?=.*has “tea”).*has “soup”/, 15_000);
+});
+
 test.each([0, 1, 2])(
   'gossip: every screen shows that node %i has equivocated at its next broadcast',
   async (i) => {

@@ -155,6 +155,18 @@ test('says why one of two Paxos proposals has won, and why a later one cannot', 
   await host.shows(/not your “pizza”\. A chosen value never changes/, 5_000);
 });
 
+test('every tab learns who has crashed another tab’s node, until that node restarts', async () => {
+  const { sim, quorate, phones, host, student, pass } = await openPhones('best-effort');
+  const listCulprits = () => phones.map(({ stores }) => stores.roster.tab(student.id)?.crashedBy);
+  await sim.waitFor(quorate.crash(student.id));
+  await pass(1_000);
+  expect(listCulprits()).toEqual(phones.map(() => host.id));
+  await sim.waitFor(quorate.restart(student.id));
+  await sim.waitFor(student.tab.quorate.crash());
+  await pass(1_000);
+  expect(listCulprits()).toEqual(phones.map(() => undefined));
+});
+
 test('dates the crash of a node that has been idle by when the page saw it', async () => {
   const { sim, quorate, host, student, other, pass } = await openPhones('best-effort');
   await sim.waitFor(quorate.crash(student.id));

@@ -1,8 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { doesLogSurviveLeaving, findHandOverObstacle, listStayingMembers } from '../../api/hand-over.js';
-import type { ClusterStatus, RoomInfo } from '../../api/types.js';
 import { isRunActive } from '../../cluster/cluster.js';
-import { minVoters } from '../../cluster/state/membership/voters.js';
 import { type Action, ActionButton } from '../../workbench/actions/action.js';
 import { leaveRoom } from '../../workbench/actions/page-actions.js';
 import { membershipText } from '../../workbench/membership/text.js';
@@ -57,24 +55,18 @@ export function LeaveDialog() {
       return leaveRoom.perform(stores, key);
     },
   };
+  const consequence = doesLogSurviveLeaving(status, table) ? text.keepsLog : <strong>{text.losesLog}</strong>;
   return (
     <div class="groups-dialog">
       <h2>{obstacle === null ? text.title : text.blockedTitle}</h2>
-      <p role="status">{obstacle === null ? describeStep(status, table) : text.obstacles[obstacle]}</p>
+      <p role="status">{obstacle === null ? text.waiting : text.obstacles[obstacle]}</p>
       <p>
-        {doesLogSurviveLeaving(status, table) ? text.keepsLog : <strong>{text.losesLog}</strong>} {text.stay}
+        {/* A handover changes the consequence from second to second, so its text covers both. */}
+        {obstacle === null ? text.risk : consequence} {text.stay}
       </p>
       <div class="buttons">
         <ActionButton action={leaveNow} />
       </div>
     </div>
   );
-}
-
-function describeStep({ voters, incoming, learners }: ClusterStatus, info: RoomInfo): string {
-  const { table, leaving } = membershipText.value;
-  if (incoming.length > 0) return table.joint;
-  if (learners.length > 0) return leaving.copying;
-  if (!info.tabs.some(({ id, self }) => self && voters.includes(id))) return leaving.finishing;
-  return listStayingMembers(info).length < minVoters ? leaving.startingSpares : table.appending;
 }

@@ -14,6 +14,7 @@ import { formatDateTime } from '../../ui/text/format-time.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
 import { actionText } from '../../workbench/actions/action.text.js';
+import { CrashedByNotice } from '../../workbench/frame/CrashedByNotice.js';
 import { PausedByNotice } from '../../workbench/frame/PausedByNotice.js';
 import { requireConnection } from '../../workbench/stores/connection.js';
 import { useConnection, useRoom, useStores } from '../../workbench/stores/index.js';
@@ -46,6 +47,7 @@ export function RoomNotices() {
       <RemovalNotice />
       {!showsLessonOrLab(room) && <NewRunNotice />}
       {!showsLessonOrLab(room) && <PausedByNotice />}
+      {!showsLessonOrLab(room) && <CrashedByNotice />}
       <SignalingNotice />
       <ReopenedRoomPrompt />
     </>

@@ -19,7 +19,7 @@ import {
 import { useStores } from '../stores/index.js';
 import { canActAsAnyNode, getPresets } from '../stores/room.js';
 import { ValueLabel } from './ActionBar.js';
-import { type Action, ActionButton } from './action.js';
+import { type Action, ActionButton, isActionAvailable } from './action.js';
 import { actionText } from './action.text.js';
 import { broadcastBurst } from './run-actions.js';
 
@@ -31,12 +31,21 @@ const examplePath = '/lunch';
 
 /** What this tab may do to a node: the common actions, and then submenus with the rare ones. */
 export function NodeMenuItems({ member }: Props) {
-  const { cluster, room } = useStores();
+  const stores = useStores();
+  const { cluster, room } = stores;
+  const restart = crashOrRestart(member);
+  const obstacle = isActionAvailable(restart, stores) && restart.disabledReason?.(stores);
   const isUp = nodeDownDisabledReason(member) === null;
   const canSubmit = (member.isSelf || canActAsAnyNode(room)) && getProtocolKind(cluster) !== 'custom';
   return (
     <>
-      <ActionButton action={crashOrRestart(member)} />
+      <ActionButton action={restart} />
+      {/* A touch screen has no tooltip. A screen reader has the reason from the button. */}
+      {obstacle && (
+        <p class="hint" aria-hidden="true">
+          {obstacle}
+        </p>
+      )}
       <ActionButton action={cutOrRestoreLinks(member)} />
       {canControl(cluster) && <PartitionMenu nodes={[member.id]} />}
       {!member.isSelf && <ActionButton action={actAs(member)} />}

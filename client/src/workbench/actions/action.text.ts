@@ -52,6 +52,9 @@ export const actionText = defineText('action', {
   },
   crash: (name: string) => `Crash ${name}`,
   restart: (name: string) => `Restart ${name}`,
+  /** `owner` is null for the user. */
+  crashedBy: (name: string, owner: string | null) =>
+    `${name} crashed ${owner === null ? 'your' : `${owner}’s`} node.`,
   pausedBy: (name: string) => `${name} paused the cluster.`,
   restartedByRemoval: 'A member was removed, so the cluster starts again.',
   startedBy: (name: string, protocol: string) => `${name} started a new run of ${protocol}.`,

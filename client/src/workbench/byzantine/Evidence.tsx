@@ -11,6 +11,7 @@ import { Button } from '../../ui/Button.js';
 import { saveJson } from '../../ui/platform/save.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
+import { listAnnouncements } from '../announcements.js';
 import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from '../safety/displayed-safety.js';
 import { useCluster, useRoster, useStores, useViewStore } from '../stores/index.js';
 import { describeDigest } from './causes.js';
@@ -207,5 +208,27 @@ export function EvidenceBanner() {
         {isRevealed ? text.show : text.showWho}
       </Button>
     </section>
+  );
+}
+
+/** Opens the signed proof against a node that is still known to lie. Proof against a secret one would reveal it. */
+export function ProofButton() {
+  const stores = useStores();
+  const { kind, nodes } = getAccusedNodesAtDisplayedTime(stores);
+  const isLying = listAnnouncements(stores).some(({ node, ended }) => !ended && nodes.includes(node));
+  if (
+    kind !== 'signed' ||
+    !isLying ||
+    !describeAccusedNodes(stores).isRevealed ||
+    stores.navigation.isProjector
+  )
+    return null;
+  return (
+    <>
+      {' '}
+      <button type="button" class="proof-button" onClick={() => stores.navigation.toggleOverlay('evidence')}>
+        {evidenceText.value.proof}
+      </button>
+    </>
   );
 }

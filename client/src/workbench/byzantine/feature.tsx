@@ -3,12 +3,13 @@ import type { Feature } from '../feature.js';
 import { canMakeByzantine } from './actions.js';
 import { ByzantineMenu, ByzantineSubmenu } from './ByzantineMenu.js';
 import { listByzantineCauses } from './causes.js';
-import { EvidenceBanner, EvidenceList } from './Evidence.js';
+import { EvidenceBanner, EvidenceList, ProofButton } from './Evidence.js';
 
 /** Lets users make nodes Byzantine, and shows what those nodes send and the evidence against them. */
 export const byzantine: Feature = {
   slots: {
     dialog: (_, { name }) => name === 'evidence' && <EvidenceList />,
+    afterReason: () => <ProofButton />,
     aboveInvariants: () => <EvidenceBanner />,
     nodeFaults: (stores, { member }) =>
       isRunActive(stores.cluster) && canMakeByzantine(stores, member) && <ByzantineSubmenu member={member} />,

@@ -32,8 +32,8 @@ const fields: { readonly [field: string]: string } = {
 export const byzantine: typeof byzantineText.value = {
   keepSecret: '비밀로 하기',
   equivocation: {
-    primary: '일부 백업에는 명령을, 나머지에는 no-op을 제안합니다.',
-    backup: '일부 노드에는 명령에 대한 표를, 나머지에는 no-op에 대한 표를 보냅니다.',
+    primary: '일부 백업에는 받은 명령을, 나머지에는 다른 명령을 제안합니다.',
+    backup: '일부 노드에는 받은 명령에 대한 표를, 나머지에는 다른 명령에 대한 표를 보냅니다.',
     leader: '일부 팔로워에는 명령을, 나머지에는 다른 엔트리를 보냅니다.',
     follower: '리더가 되어야 효과가 있습니다. 그때부터 서로 다른 엔트리를 보냅니다.',
     decision: '일부 노드에 다른 값을 제안하거나 다른 값을 수락했다고 알립니다.',
@@ -52,6 +52,7 @@ export const byzantine: typeof byzantineText.value = {
 export const evidence: typeof evidenceText.value = {
   title: '증거',
   staysPrimary: '백업은 요청이 타임아웃되어야 프라이머리를 바꿉니다.',
+  proof: '증거 보기',
   showWho: '누구인지 보기',
   show: '보기',
   none: '이 실행에는 증거가 없습니다.',

@@ -40,8 +40,8 @@ export const byzantineText = defineText('byzantine', {
   keepSecret: 'Keep it secret',
   /** What equivocating does, by the node's role or the kind of protocol. */
   equivocation: {
-    primary: 'Proposes the command to some backups, and a no-op to the rest.',
-    backup: 'Sends some nodes a vote for the command, and the rest a vote for a no-op.',
+    primary: 'Proposes the command to some backups, and another one to the rest.',
+    backup: 'Sends some nodes a vote for the command, and the rest a vote for another one.',
     leader: 'Sends some followers the command, and the rest a different entry.',
     follower: 'Has no effect until this node leads. Then it sends conflicting entries.',
     decision: 'Proposes, or claims to accept, a different value for some nodes.',
@@ -62,6 +62,8 @@ export const byzantineText = defineText('byzantine', {
 export const evidenceText = defineText('evidence', {
   title: 'Evidence',
   staysPrimary: 'The backups replace a primary only when a request times out.',
+  /** The button after the headline's reason. */
+  proof: 'See the proof',
   showWho: 'Show who',
   show: 'Show',
   none: 'No evidence in this run.',

@@ -174,7 +174,7 @@ test.each(['zab', 'reliable'])(
     await pass(8_000);
     expect(read()).toMatch(/^Di has joined\. .*“tea”/);
     await pass(30_000);
-    expect(read()).toMatch(/^Di has joined\. .*“tea”.* new run with empty logs\.$/);
+    expect(read()).toMatch(/^Di has joined\. .*“tea”.* Only the earlier values are gone/);
   },
 );
 

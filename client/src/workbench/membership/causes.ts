@@ -125,10 +125,12 @@ function describeOutcome(stores: Stores, run: NarratedRun): readonly Cause[] {
   const turnover = getRoomInfo(stores.room)?.turnover ?? null;
   if (turnover === null) return [];
   const untilMs = (run.state.clock.segments[0]?.localMs ?? run.nowMs) + repeatMs;
-  const why = supportsReconfiguration(stores.cluster) ? text.startedAgain : text.fixedMembers(run.text.name);
   // A repeated request is decided at once, so its outcome must still say why the older values are gone.
-  const explain: Cause['explain'] = (progress) =>
-    progress?.stage === 'working' || progress?.stage === 'blocked' ? {} : { why };
+  const explain: Cause['explain'] = (progress) => {
+    if (progress?.stage === 'working' || progress?.stage === 'blocked') return {};
+    if (supportsReconfiguration(stores.cluster)) return { why: text.startedAgain };
+    return { why: text[progress?.stage === 'decided' ? 'inNewRun' : 'fixedMembers'](run.text.name) };
+  };
   return [{ text: describeTurnover(stores, run, turnover), seenMs: 0, untilMs, explain }];
 }
 

@@ -31,9 +31,8 @@ export const membership: typeof membershipText.value = {
   leaving: {
     title: '나가기 전에 역할을 넘기는 중',
     blockedTitle: '역할을 넘기지 않고 나갈까요?',
-    startingSpares: '내 노드를 대신할 예비 노드를 친구의 탭에서 시작하는 중입니다.',
-    copying: '리더가 새 노드에 로그를 보내는 중입니다.',
-    finishing: '거의 끝났습니다. 남은 노드들이 역할을 이어받는 중입니다.',
+    waiting: '남는 노드들이 로그를 이어받는 중입니다. 끝나면 자동으로 나갑니다.',
+    risk: '지금 나가면 남은 사람들이 정족수를 기다려야 하거나 로그를 잃을 수도 있습니다.',
     obstacles: {
       unsupported: '이 프로토콜은 구성이 고정이라 다른 노드가 내 노드를 대신할 수 없습니다.',
       stopped: '클러스터가 일시정지되어 있어 구성을 바꿀 수 없습니다.',
@@ -70,6 +69,7 @@ export const membership: typeof membershipText.value = {
     keptLog: 'Raft는 구성 변경도 로그에 기록하므로 명령이 사라지지 않습니다.',
     restartsSoon: (protocol) => `${protocol}의 구성은 고정이라 곧 새 실행을 시작합니다.`,
     fixedMembers: (protocol) => `${protocol}의 구성은 고정이라 빈 로그로 새로 시작했습니다.`,
+    inNewRun: (protocol) => `${protocol}의 구성은 고정이라 새로 시작했고, 그 전의 값만 사라졌습니다.`,
     startedAgain: '투표 노드가 한꺼번에 너무 많이 나가서, 그 전의 명령은 사라졌습니다.',
   },
 };

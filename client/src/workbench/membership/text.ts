@@ -31,9 +31,8 @@ export const membershipText = defineText('membership', {
   leaving: {
     title: 'Handing over before you leave',
     blockedTitle: 'Leave without handing over?',
-    startingSpares: 'Spare nodes are starting in a friend’s tab, to take your place.',
-    copying: 'The leader is sending the log to the new nodes.',
-    finishing: 'Almost done: the remaining voters are taking over.',
+    waiting: 'The nodes that stay are taking over the log. You leave as soon as they have.',
+    risk: 'If you leave now, the others may have to wait for a quorum, or even lose the log.',
     obstacles: {
       unsupported: 'This protocol has fixed members, so no other node can take your place.',
       stopped: 'The cluster is paused, so its voters cannot change.',
@@ -81,6 +80,8 @@ export const membershipText = defineText('membership', {
     restartsSoon: (protocol: string) => `${protocol} has fixed members, so a new run will start.`,
     fixedMembers: (protocol: string) =>
       `${protocol} has fixed members, so it started a new run with empty logs.`,
+    inNewRun: (protocol: string) =>
+      `Only the earlier values are gone: ${protocol} has fixed members, so it started a new run.`,
     startedAgain: 'Too many voters left at once, so the commands from before then are lost.',
   },
 });

@@ -26,7 +26,7 @@ export type ByzantineAdversaryOptions = {
  */
 export class ByzantineAdversary {
   private readonly options: ByzantineAdversaryOptions;
-  private readonly context: MutationContext<unknown>;
+  private context: MutationContext<unknown>;
   /** The half of the non-colluding voters that receives altered messages. All colluders choose the same half. */
   private targets: ReadonlySet<NodeId> = new Set();
 
@@ -53,9 +53,9 @@ export class ByzantineAdversary {
     this.targets = new Set(others.filter((_voter, i) => i % 2 === isOdd));
   }
 
-  /** Returns the messages to send to `to` in place of the process's outgoing message. */
-  interceptSend(to: NodeId, message: unknown): readonly unknown[] {
-    this.observe(message);
+  /** Returns the messages to send to `to` in place of the process's outgoing message. `state` is the process's. */
+  interceptSend(to: NodeId, message: unknown, state?: unknown): readonly unknown[] {
+    this.observe(message, state);
     let outgoing = [message];
     for (const strategy of this.options.spec.strategies)
       outgoing = outgoing.flatMap((each) => this.applyStrategy(strategy, to, each));
@@ -63,7 +63,8 @@ export class ByzantineAdversary {
   }
 
   /** Records a message, sent or received, for use in later mutations. */
-  observe(message: unknown): void {
+  observe(message: unknown, state?: unknown): void {
+    this.context = { ...this.context, state };
     this.options.mutator?.recordProposal?.(message, this.context);
   }
 

@@ -20,6 +20,8 @@ export type MutationContext<Message = never> = {
   readonly isColluding?: boolean;
   /** True if the run has the `oneEntryPerCommand` option, so that a false proposal should not be a batch either. */
   readonly isUnbatched?: boolean;
+  /** The current state of the node's process, whose log has the commands from before the node became Byzantine. */
+  readonly state?: unknown;
   /**
    * For each proposal seen so far, the digest of a forged version in which its requests are reordered. The
    * protocol chooses the keys.

@@ -49,6 +49,10 @@ export class ProcessLoop {
     return this.phase === 'running';
   }
 
+  get state(): unknown {
+    return this.instance.state;
+  }
+
   /** Returns whether the loop is closed. A method avoids TypeScript's narrowing of the field. */
   isClosed(): boolean {
     return this.phase === 'closed';

@@ -3,7 +3,6 @@ import { bars } from '../../../figure/parts/bars.js';
 import { logs } from '../../../figure/parts/logs.js';
 import { network } from '../../../figure/parts/network.js';
 import { type Phase, phases } from '../../../figure/parts/phases.js';
-import { figureText } from '../../../figure/text.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { pbftFigureText } from '../../text.js';
@@ -54,12 +53,11 @@ export function drawRaftCost(run: TracedRun): Figure {
 export function drawRaftAttack(run: TracedRun): Figure {
   const [leader = '', ...followers] = run.voters;
   const tea = { text: run.getCommand(2) ?? run.getExample('tea'), tone: getValueTone('tea') };
-  const noOp = { text: figureText.value.internalEntries['no-op'], tone: 'fault' as const };
+  const lie = { text: run.getCommand(1) ?? run.getExample('pizza'), tone: getValueTone('pizza') };
   const getEntry = (node: string) => {
-    const { length } = listExecutedCommands(run.events, node);
+    const [first, second] = listExecutedCommands(run.events, node);
     // The trace shows that an entry was altered only once the follower has applied it.
-    const isTraced = length > 0 && run.observe(node)?.appliedIndex === 2;
-    return (isTraced ? length === 1 : node === run.voters[victimPosition]) ? noOp : tea;
+    return (second === undefined ? node === run.voters[victimPosition] : second === first) ? lie : tea;
   };
   const appends = listSent(
     run,
@@ -94,7 +92,7 @@ export function drawRaftAttack(run: TracedRun): Figure {
     const [row, entry] = [run.log(node), getEntry(node)];
     return {
       ...row,
-      cells: row.cells.map((cell, i) => (i === 0 ? cell : { ...cell, ...entry, isMarked: entry === noOp })),
+      cells: row.cells.map((cell, i) => (i === 0 ? cell : { ...cell, ...entry, isMarked: entry === lie })),
     };
   });
   return [

@@ -16,12 +16,12 @@ testLesson(
     for (const node of voters) {
       expect(observe(node)?.appliedIndex).toBe(2);
       expect(listExecutedCommands(events, node)).toEqual(
-        node === facts.victim ? ['pizza'] : ['pizza', 'tea'],
+        node === facts.victim ? ['pizza', 'pizza'] : ['pizza', 'tea'],
       );
     }
     expect(listViolatedInvariants(at('predict').safety)).toEqual([]);
     expect(listViolatedInvariants(safety)).toContain('state-machine-safety');
-    expect(labels).toEqual(expect.arrayContaining(['Byzantine', '#2 tea', '#2 no-op', 'no-op']));
+    expect(labels).toEqual(expect.arrayContaining(['Byzantine', '#2 tea', '#2 pizza']));
     const messages = listTracedMessages(events, { getTimeMs: () => 0, isRunning: () => true });
     expect(messages.filter(({ fate }) => fate === 'ready')).toEqual([]);
     expect(at('pbft').labels).toEqual(expect.arrayContaining(['3', '9', '12']));

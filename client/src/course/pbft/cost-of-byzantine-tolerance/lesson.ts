@@ -38,8 +38,8 @@ export const costOfByzantineTolerance = defineLesson({
   },
   facts: {
     raft: { leader: String, pizza: String, raft: Number },
-    predict: { leader: String, victim: String, tea: String },
-    violated: { victim: String, tea: String },
+    predict: { leader: String, victim: String, tea: String, pizza: String },
+    violated: { victim: String, tea: String, pizza: String },
     pbft: { pizza: String, pbft: Number },
     conclusion: { raft: Number, pbft: Number },
   },
@@ -56,12 +56,12 @@ export const costOfByzantineTolerance = defineLesson({
     };
 
     await stage.runTo({ event: 'send', minEntries: 1 }, [leader], () => stage.beginSubmit(leader, tea));
-    yield { step: 'predict', facts: { leader, victim, tea } };
+    yield { step: 'predict', facts: { leader, victim, tea, pizza } };
 
     await stage.resume();
     await untilApplied(stage, 2, voters);
     await stage.until(() => listViolatedInvariants(stage.cluster.safety()).length > 0);
-    yield { step: 'violated', facts: { victim, tea } };
+    yield { step: 'violated', facts: { victim, tea, pizza } };
 
     await startPbft(stage, 4);
     const pbft = await measurePbft(stage);

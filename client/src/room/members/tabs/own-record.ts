@@ -20,7 +20,7 @@ const newLinkDelayMs = 2 * unusedLinkLingerMs;
 /** The fields of the record that other components set. The rest are derived whenever it is written. */
 type Status = Pick<
   TabRecord,
-  'left' | 'isLeaving' | 'nodeState' | 'answered' | 'answerCount' | 'tunnelKey' | ProjectorField
+  'left' | 'isLeaving' | 'nodeState' | 'crashedBy' | 'answered' | 'answerCount' | 'tunnelKey' | ProjectorField
 >;
 
 export type OwnRecordDependencies = TabServices & { readonly browser: string };
@@ -57,6 +57,7 @@ export class OwnRecord {
   /** Updates the record and schedules a broadcast of it. */
   write(change: Partial<Status>, stampAbove = 0): void {
     const { self, identity, browser, scheduler, roster, reachability, page } = this.#context;
+    if (change.nodeState !== undefined) delete this.#status.crashedBy;
     const { isLeaving, ...status } = Object.assign(this.#status, change);
     this.#isDeferred = false;
     this.#newLinksDueMs = scheduler.now() + newLinkDelayMs;

@@ -371,6 +371,7 @@ export class TabPresenceTracker {
       presence: isPresent ? 'here' : record.left ? 'left' : 'crashed',
       ...(!record.left && !isPresent && !hasClosed && { vanished: true }),
       ...(record.isLeaving && (isPresent || !record.left) && { isLeaving: true }),
+      ...(record.crashedBy && record.nodeState === 'crashed' && { crashedBy: record.crashedBy }),
       nodeState: record.left ? 'idle' : this.#nodeStateOf(record),
       hidden,
       browser,

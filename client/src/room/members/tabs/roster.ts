@@ -54,6 +54,8 @@ export const TabRecordSchema = v.object({
   /** True while the tab waits for its group to replace its nodes, in order to leave. */
   isLeaving: v.exactOptional(v.boolean()),
   nodeState: v.picklist(['idle', 'running', 'crashed']),
+  /** The other tab that has crashed this tab's node. */
+  crashedBy: v.exactOptional(NodeIdSchema),
   /** Empty for a spare node that runs in its holder's tab. */
   browser: v.pipe(v.string(), v.maxLength(80)),
   /**

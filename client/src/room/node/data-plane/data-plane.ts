@@ -38,7 +38,7 @@ import { NodePeerTracker } from './node-peers.js';
 import { selectRunsToEnd } from './run-disks.js';
 
 /** The reason recorded when a user crashes a node deliberately. Such a crash is not logged as a failure. */
-export const manualCrashReason = 'crashed by button';
+const manualCrashReason = 'crashed by button';
 const breakpointCrashReason = 'crashed at a breakpoint';
 
 export type DataPlaneDependencies = RoomServices & {
@@ -120,6 +120,13 @@ export class DataPlane {
     for (const id of ended) this.nodeHandle?.settings.endRun(id);
     if (kept.join() === saver.stored.keptRuns.join()) return;
     saver.save({ keptRuns: kept });
+  }
+
+  /** Crashes this tab's node, and tells the room if another tab has asked for that. */
+  crashNode(by: NodeId): void {
+    if (this.nodeHandle?.alive !== true) return;
+    this.nodeHandle.crash(manualCrashReason);
+    if (by !== this.#context.self) this.#context.presence.own.publish({ crashedBy: by });
   }
 
   /** Restarts this tab's node if it has crashed. */

@@ -34,7 +34,7 @@ import {
   type RoomLinks,
   type SpareCommand,
 } from '../../transport/index.js';
-import { type DataPlane, manualCrashReason } from '../data-plane/data-plane.js';
+import type { DataPlane } from '../data-plane/data-plane.js';
 import { PendingCommands, type SenderDependencies } from './pending-commands.js';
 
 /** Maximum number of commands in progress per sending tab. */
@@ -252,7 +252,7 @@ export class RemoteCommands {
       return nodeHandle.step(document.ownRun?.id ?? '', action, (code) =>
         done(code === null ? null : new QuorateError(code, stepErrorMessages[code])),
       );
-    if (action === 'crash') nodeHandle.crash(manualCrashReason);
+    if (action === 'crash') dataPlane.crashNode(by);
     else dataPlane.restartNode();
     done(null);
   }

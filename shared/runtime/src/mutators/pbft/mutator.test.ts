@@ -193,7 +193,7 @@ describe('PBFT message mutator', () => {
   });
 });
 
-it('equivocates with the null request in a run without batches, and never with an earlier command', () => {
+it('equivocates with the null request in a run without batches, if its log has no other value', () => {
   const unbatched = { ...context(), isUnbatched: true };
   const conflicting = batch.map((request, i) => {
     const proposal = makePrePrepare('r0', 0, i + 1, [request]);

@@ -16,6 +16,7 @@ import {
   type ProposalBody,
   type ReplyMessage,
 } from '@quorate/protocols/pbft/messages.js';
+import type { PbftState } from '@quorate/protocols/pbft/state.js';
 import type {
   ManualMessageBuilder,
   MessageMutator,
@@ -23,6 +24,7 @@ import type {
   MutationKind,
 } from '../../faults/index.js';
 import { describeEntry } from '../../store/index.js';
+import { haveDifferentValues } from '../values.js';
 import { createForgedStatement, createOwnStatement, randomDigest } from './fake-statements.js';
 import { mutateNewView, mutateViewChange, rememberMessageForFakeViewChange } from './mutate-views.js';
 
@@ -142,6 +144,22 @@ function findRivalRequest(
   return listSavedRequests(context).find((saved) => batch.every(({ signer }) => signer !== saved.signer));
 }
 
+/**
+ * Returns the latest request before a proposal that has another value, in a run without batches. It comes from the
+ * replica's log, so colluders find the same one.
+ */
+function findEarlierRequest(
+  { batch, prePrepare }: PrePrepareMessage,
+  { state, isUnbatched }: MutationContext<PbftMessage>,
+): Batch[number] | undefined {
+  const [operation] = batch[0]?.body.operations ?? [];
+  if (isUnbatched !== true || operation === undefined) return undefined;
+  return Object.values((state as PbftState | undefined)?.slots ?? {})
+    .filter(({ sequence }) => sequence < prePrepare.body.sequence)
+    .flatMap((slot) => slot.learned?.batch ?? slot.batch ?? [])
+    .findLast(({ body }) => body.operations.some((each) => haveDifferentValues(operation, each)));
+}
+
 /** Returns a map key that identifies a proposal by its view, sequence number and digest. */
 function orderKey({ view, sequence, digest }: ProposalBody): string {
   return `${view}/${sequence}/${digest}`;
@@ -157,9 +175,9 @@ const maxRememberedProposals = 1_024;
 function conflictingBatch(message: PrePrepareMessage, context: MutationContext<PbftMessage>): Batch {
   const { savedMessages, isColluding } = context;
   const { batch, prePrepare } = message;
-  const rival = findRivalRequest(message, context);
+  const rival = findRivalRequest(message, context) ?? findEarlierRequest(message, context);
   if (rival !== undefined) return [rival];
-  // Colluders may have joined or restarted at different times, so they cannot rely on earlier proposals. They
+  // Colluders may have joined or restarted at different times, so they cannot rely on saved messages. They
   // replace a batch with the null request, and skip invalid operations so that the first conflict is about a
   // user's command.
   if (isColluding === true) return hasWrite(batch) ? nullRequestBatch : batch;

@@ -41,6 +41,10 @@ export class OutboundPipeline {
     return this.colludingSet;
   }
 
+  private get serverState(): unknown {
+    return this.run.loops.get(serverInstanceName)?.state;
+  }
+
   close(): void {
     this.closed = true;
     this.outbox.close();
@@ -99,13 +103,13 @@ export class OutboundPipeline {
     if (this.adversary === null || name !== serverInstanceName) return [message];
     const { spec, node } = this.run;
     this.adversary.chooseTargets(listCurrentServers(spec, node.options.membershipOf?.(spec.run)));
-    return this.adversary.interceptSend(to, message);
+    return this.adversary.interceptSend(to, message, this.serverState);
   }
 
   /** Passes a received message to this node's Byzantine behaviour, if any. */
   observe(from: NodeId, message: unknown): void {
     if (this.adversary === null) return;
-    this.adversary.observe(message);
+    this.adversary.observe(message, this.serverState);
     this.manualAdversary?.onReceive(from, message);
     this.sendChosenMessages();
   }
