@@ -90,6 +90,8 @@ test.each(
       28_000_165,
       // A phone stores an entry just before it locks, and does not report that.
       31_000_442,
+      // One replica is silent, and another still waits for a second colluder.
+      41_000_049,
       463201060,
       57223514,
       17547321,

@@ -164,7 +164,12 @@ function explainAttack(
   if (getProtocolKind(stores.cluster) !== 'log') return {};
   const { faulty, limit } = countFaults(run, nodes);
   if (isDecided) {
-    if (strategy === 'colluding' && effect === '' && limit !== null)
+    if (
+      strategy === 'colluding' &&
+      effect === '' &&
+      countMissingColluders(stores, run) <= 0 &&
+      limit !== null
+    )
       return { why: joinSentences(limit, text.mayBreak) };
     const { awaitedLeader } = progress;
     if (limit !== null && toleratesByzantine(stores.cluster))
