@@ -4,7 +4,6 @@ import { insecureHostname } from '../support/harness.js';
 import { test } from '../support/live.js';
 import {
   chooseBehaviour,
-  chooseFromNodeMenu,
   getActionBar,
   getByzantineNodes,
   getLog,
@@ -51,12 +50,12 @@ async function exploreAlone(page: Page, url: string): Promise<void> {
   await startCluster(page, url);
   await commit(page, 'pizza', 'Iris');
   const opening = page.context().waitForEvent('page');
-  await chooseFromNodeMenu(page, 'Iris', 'Move to a tab');
+  await press(page, 'Move Iris to a tab');
   const tab = await opening;
   await expect(getLog(tab, 'Iris')).toContainText('pizza', patiently);
   await tab.close();
   await expect(getNodeRows(page).filter({ hasText: /^Iris/ })).toContainText(
-    /crashed|not responding/,
+    /crashed|tab closed|not responding/,
     patiently,
   );
   await commit(page, 'tea', 'Kofi');
@@ -116,8 +115,7 @@ test('a lone visitor can do the same in Firefox @full', async ({ server }) => {
     await click('pizza');
     await page.waitForSelector(row('Iris', 'pizza'));
     const before = await browser.pages();
-    await click('Spare nodes');
-    await click('Move Iris to a tab');
+    await page.locator('[aria-label="Move Iris to a tab"]').click();
     await expect.poll(() => browser.pages().then(({ length }) => length), patiently).toBe(before.length + 1);
     const tab = getItemOrThrow(
       (await browser.pages()).filter((each) => !before.includes(each)),
@@ -166,15 +164,15 @@ test('four friends change the protocol and admit a fifth without the founder, an
   const join = async (name: string) => (await openTab(context, `${link}&name=${name}`)).page;
   const expectVoters = (page: Page, names: string[]) =>
     expect(getNodeRows(page).getByRole('rowheader')).toHaveText(names, patiently);
-  const sparesMenu = ada.getByText('Spare nodes', { exact: true });
-  await expect(sparesMenu).toBeVisible();
+  const moveButtons = ada.locator('.nodes-picture').getByRole('button', { name: /to a tab$/ });
+  await expect(moveButtons).toHaveCount(3);
   const jun = await join('Jun');
-  await expect(sparesMenu).toBeHidden(patiently);
+  await expect(moveButtons).toHaveCount(0, patiently);
   const [kim, lea] = [await join('Kim'), await join('Lea')];
   await expectVoters(lea, ['Ada', 'Jun', 'Kim', 'Lea']);
   await ada.close();
   await commit(lea, 'pizza', 'Jun');
-  await expect(getNodeRows(kim).first()).toContainText(/crashed|not responding/, patiently);
+  await expect(getNodeRows(kim).first()).toContainText(/crashed|tab closed|not responding/, patiently);
   await switchToPbft(kim, true, 2);
   await commit(kim, 'tea', 'Lea');
   await press(kim, 'Pause');
@@ -251,7 +249,7 @@ test('a friend replaces a spare, and changes the protocol, admits another and st
   await jun.waitForFunction(() => window.quorate.room().coHost);
   await expect(getNodeRows(jun).first()).toContainText(/Ada.*term \d/, patiently);
   await ada.close();
-  await expect(getNodeRows(jun).first()).toContainText(/crashed|not responding/, patiently);
+  await expect(getNodeRows(jun).first()).toContainText(/crashed|tab closed|not responding/, patiently);
   await press(jun, 'Try next: Don’t wait');
   await press(jun, 'Try next: Start over without Ada');
   await expect(getNodeRows(jun).getByRole('rowheader')).toHaveText(

@@ -65,11 +65,11 @@ export const raftFigure: typeof raftFigureText.value = {
     formerLeader: (term) => `임기 ${term}의 리더였음`,
   },
   role: (role, term) => `${roles.get(role) ?? role}, 임기 ${term}`,
-  lastEntry: (index, term) => `마지막: 인덱스 ${index}, 임기 ${term}`,
+  lastEntry: (index, term) => `마지막: ${index}번, t${term}`,
   hadApplied: (command) => `${command} 이미 적용함`,
   granted: '찬성',
   alreadyVoted: '거절: 이미 투표함',
-  logBehind: '거절: 로그가 뒤처짐',
+  logBehind: '거절: 로그가\n뒤처짐',
   refused: '거절',
 };
 

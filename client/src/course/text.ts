@@ -52,11 +52,11 @@ export const raftFigureText = defineText('raftFigure', {
     formerLeader: (term: number) => `led term ${term}`,
   },
   role: (role: string, term: number) => `${role}, term ${term}`,
-  lastEntry: (index: number, term: number) => `last: index ${index}, term ${term}`,
+  lastEntry: (index: number, term: number) => `last: index ${index}, t${term}`,
   hadApplied: (command: string) => `had applied ${command}`,
   granted: 'vote granted',
   alreadyVoted: 'no: already voted',
-  logBehind: 'no: your log is behind',
+  logBehind: 'no: your log\nis behind',
   refused: 'vote refused',
 });
 

@@ -28,7 +28,7 @@ type Props = {
    * below the page's smallest text.
    */
   readonly preferredSize?: Size;
-  /** Renders the moving shapes, behind the others. `scale` is in CSS pixels per figure unit. */
+  /** Renders the moving shapes. `scale` is in CSS pixels per figure unit. */
   readonly renderMotion?: (shapes: readonly Shape[], scale: number) => ComponentChildren;
 };
 
@@ -94,6 +94,8 @@ function getKey(shape: Shape): string {
       return shape.isKeyboardOnly
         ? `link ${shape.subject.link}`
         : `${shape.box.x} ${shape.box.y} ${shape.label}`;
+    case 'button':
+      return `button ${shape.label}`;
     case 'link-area':
       return shape.type;
     case 'marker':

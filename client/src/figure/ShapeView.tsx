@@ -1,10 +1,10 @@
 import { slowMotionTransitMs } from '@quorate/runtime';
 import { Component } from 'preact';
-import { getEpochColourCssVar } from '../ui/theme.js';
-import { type LinkLine, measureDistance, type Shape, type Subject, type Tone } from './shapes.js';
+import { getEpochColourCssVar, getEpochFillCssVars } from '../ui/theme.js';
+import { type LinkLine, measureDistance, type Paint, type Shape, type Subject, type Tone } from './shapes.js';
 import './figure.css';
 
-const colourTokens = { plain: 'text', muted: 'muted', fault: 'fault', good: 'good', inverse: 'on-epoch' };
+const colourTokens = { plain: 'text', muted: 'muted', fault: 'fault', good: 'good' };
 
 /** Handles a click on a node, a link or a message. `anchor` is its position in the window. */
 export type SelectHandler = (subject: Subject, anchor: DOMRect) => void;
@@ -16,6 +16,7 @@ export class ShapeView extends Component<Props> {
   override shouldComponentUpdate({ shape }: Props): boolean {
     return (
       shape.type === 'target' ||
+      shape.type === 'button' ||
       shape.type === 'link-area' ||
       JSON.stringify(shape) !== JSON.stringify(this.props.shape)
     );
@@ -34,27 +35,28 @@ function renderShape({ shape, onSelect }: Props) {
           class="figure-path"
           data-paint={shape.paint}
           d={shape.d}
-          style={{ color: getToneColour(shape.tone) }}
+          style={{ color: getPaintColour(shape.paint, shape.tone) }}
         />
       );
     case 'text':
       return (
         <text
-          class={`figure-text ${shape.tone === 'inverse' || shape.isStruck ? '' : 'haloed'}`}
+          class={`figure-text ${shape.on !== undefined || shape.isEnclosed || shape.isStruck ? '' : 'haloed'}`}
           x={shape.x}
           y={shape.y}
           text-anchor={shape.align ?? 'middle'}
           font-weight={shape.isBold ? 600 : 400}
           text-decoration={shape.isStruck ? 'line-through' : undefined}
-          style={{ color: getToneColour(shape.tone) }}
+          style={{ color: shape.on === undefined ? getToneColour(shape.tone) : getToneFill(shape.on).text }}
         >
           {shape.text}
+          {shape.suffix !== undefined && <tspan font-weight={400}>{shape.suffix}</tspan>}
         </text>
       );
     case 'marker': {
       const { from, to, tone, sentMs = 0 } = shape;
       const style = {
-        color: getToneColour(tone),
+        color: getToneFill(tone).fill,
         '--dx': `${to.x - from.x}px`,
         '--dy': `${to.y - from.y}px`,
         '--sent': `${sentMs / slowMotionTransitMs}`,
@@ -65,15 +67,16 @@ function renderShape({ shape, onSelect }: Props) {
       return null;
     case 'link-area':
       return onSelect === undefined ? null : renderLinkArea(shape.lines, onSelect);
+    case 'button':
+      return (
+        <foreignObject {...shape.box} class="figure-target figure-button">
+          <button type="button" aria-label={shape.label} title={shape.label} onClick={shape.onPress} />
+        </foreignObject>
+      );
     case 'target':
       if (onSelect === undefined) return null;
       return (
-        <foreignObject
-          {...shape.box}
-          class="figure-target"
-          data-keyboard-only={shape.isKeyboardOnly}
-          data-round={shape.box.width === shape.box.height}
-        >
+        <foreignObject {...shape.box} class="figure-target" data-keyboard-only={shape.isKeyboardOnly}>
           <button
             type="button"
             aria-label={shape.label}
@@ -103,7 +106,21 @@ function renderLinkArea(lines: readonly LinkLine[], onSelect: SelectHandler) {
   );
 }
 
-/** Returns a tone as a CSS colour. */
-export function getToneColour(tone: Tone | 'inverse' = 'plain'): string {
+function getPaintColour(paint: Paint, tone: Tone): string {
+  if (paint === 'cut-out') return getToneFill(tone).text;
+  return paint === 'solid' || paint === 'tint' || paint === 'wash'
+    ? getToneFill(tone).fill
+    : getToneColour(tone);
+}
+
+/** Returns the CSS colours of a solid shape in a tone, and of the text on it. */
+export function getToneFill(tone: Tone): { readonly fill: string; readonly text: string } {
+  return typeof tone === 'number'
+    ? getEpochFillCssVars(tone)
+    : { fill: getToneColour(tone), text: 'var(--on-epoch)' };
+}
+
+/** Returns a tone as a CSS colour for text and lines. */
+export function getToneColour(tone: Tone = 'plain'): string {
   return typeof tone === 'number' ? getEpochColourCssVar(tone) : `var(--${colourTokens[tone]})`;
 }

@@ -1,8 +1,7 @@
 import { type Box, drawText, lineHeight, type Point, type Shape, type Size } from './shapes.js';
 
-export type Side = 'above' | 'below' | 'left' | 'right';
-/** Each actor's position as fractions of a panel, and the side of its caption. */
-export type Places = ReadonlyMap<string, Point & { readonly side: Side }>;
+/** Each actor's position, as fractions of a panel. */
+export type Places = ReadonlyMap<string, Point>;
 
 /** One drawing of a figure, such as the network or the logs. */
 export type Panel = {

@@ -6,7 +6,7 @@ import { estimateWidth, fitName, truncate } from './shapes.js';
 
 afterEach(() => enableRedaction(() => undefined));
 
-it('redacts hidden words in values, captions and message labels', () => {
+it('redacts hidden words in values, cards and message labels', () => {
   enableRedaction(() => ['pineapple']);
   const shapes = network({
     actors: [
@@ -16,7 +16,7 @@ it('redacts hidden words in values, captions and message labels', () => {
     arrows: [{ id: 'accept', from: 'a', to: 'b', fate: 'delivered', label: 'Accept 1, pineapple' }],
   }).draw({ x: 0, y: 0, ...minCanvases.tall });
   const texts = shapes.flatMap((shape) => (shape.type === 'text' ? shape.text : []));
-  expect(texts).toEqual(['Ada', 'prefers ***', '***', 'Jun', 'Accept 1, ***']);
+  expect(texts).toEqual(['prefers ***', 'Ada', '***', 'Jun', 'Accept 1, ***']);
 });
 
 it('truncates a huge text to the longest prefix that fits, and keeps at least one letter', () => {

@@ -11,10 +11,19 @@ export type Box = Point & Size;
 /** A colour. A number from 1 selects the colour of an epoch or a value. `fault` is red, and only for faults. */
 export type Tone = number | 'plain' | 'muted' | 'fault' | 'good';
 
-/** How a path is painted. `line` has no fill, whereas `outline` hides what is behind it. `pale` and `faint` are translucent lines. */
+/**
+ * How a path is painted. `line` has no fill, whereas `outline` hides what is behind it. `card` and `shaded` have a
+ * soft border. `pale` and `faint` are translucent lines. `page` and `sheen` are a tab on a shaded and on a solid strip.
+ * `cut-out` is an icon on a solid shape of the same tone.
+ */
 export type Paint =
   | 'solid'
   | 'outline'
+  | 'card'
+  | 'shaded'
+  | 'page'
+  | 'sheen'
+  | 'cut-out'
   | 'dashed'
   | 'tint'
   | 'wash'
@@ -26,8 +35,13 @@ export type Paint =
   | 'thick';
 
 export type TextStyle = {
-  /** `inverse` is for text on a solid shape. */
-  readonly tone?: Tone | 'inverse' | undefined;
+  readonly tone?: Tone | undefined;
+  /** The tone of the solid shape behind the text. It decides the text's colour. */
+  readonly on?: Tone | undefined;
+  /** True if the text is inside a shape, where no line can pass behind it. */
+  readonly isEnclosed?: boolean;
+  /** Words that follow in regular weight. */
+  readonly suffix?: string | undefined;
   readonly align?: 'start' | 'middle' | 'end';
   readonly isBold?: boolean;
   readonly isStruck?: boolean;
@@ -55,13 +69,17 @@ export type Interval = { readonly fromMs: number; readonly untilMs: number };
 
 /** A shape that depends on the cluster's clock. It is animated outside the SVG, so that the rest is not drawn again. */
 export type MovingShape = { readonly type: 'moving'; readonly key: string; readonly during: Interval } & (
-  | { readonly kind: 'timer'; readonly centre: Point; readonly radius: number }
+  | { readonly kind: 'timer'; readonly from: Point; readonly width: number }
   | {
       readonly kind: 'message';
       readonly from: Point;
       readonly to: Point;
       readonly tone: Tone;
       readonly isFaint: boolean;
+      /** Replaces the dot. */
+      readonly label?:
+        | { readonly text: string; readonly size: Size; readonly message: TrackedMessage | undefined }
+        | undefined;
     }
 );
 
@@ -80,7 +98,9 @@ export type Shape =
     }
   /** An invisible area around links, in which a tap selects the nearest one. */
   | { readonly type: 'link-area'; readonly lines: readonly LinkLine[] }
-  /** An invisible button. */
+  /** An invisible button over an icon. */
+  | { readonly type: 'button'; readonly box: Box; readonly label: string; readonly onPress: () => void }
+  /** An invisible button that selects something. */
   | {
       readonly type: 'target';
       readonly box: Box;

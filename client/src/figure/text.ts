@@ -1,8 +1,10 @@
 import { defineText } from '../ui/text/language.js';
+import { pluralize } from '../ui/text/sentence.js';
 
 export const figureText = defineText('figure', {
   failed: 'This figure cannot be drawn from what the nodes have reported.',
   client: 'Client',
+  ownClient: 'Your client',
   crashed: 'crashed',
   byzantine: 'Byzantine',
   you: 'you',
@@ -11,7 +13,19 @@ export const figureText = defineText('figure', {
   recordsOf: (leader: string) => `Leader ${leader}’s`,
   healed: 'partition healed',
   partition: 'partition',
-  count: (count: number, total: number) => `${count} of ${total}`,
+  /** The nouns of the counts towards a quorum. */
+  counted: {
+    votes: (count: number) => pluralize(count, 'vote', 'votes'),
+    copies: (count: number) => pluralize(count, 'copy', 'copies'),
+    promises: (count: number) => pluralize(count, 'promise', 'promises'),
+    accepts: (count: number) => pluralize(count, 'accept', 'accepts'),
+    acks: (count: number) => pluralize(count, 'ACK', 'ACKs'),
+    prepares: (count: number) => pluralize(count, 'PREPARE', 'PREPAREs'),
+    commits: (count: number) => pluralize(count, 'COMMIT', 'COMMITs'),
+  },
+  tally: (count: number, needed: number, noun: string) =>
+    count < needed ? `${count} ${noun}, needs ${needed}` : `${count} ${noun}`,
+  fraction: (count: number, needed: number, noun: string) => `${count}/${needed} ${noun}`,
   index: 'index',
   knownCommitted: 'filled: known committed',
   /** Replaces `knownCommitted` while a crashed node has filled cells, because the commit index is volatile. */

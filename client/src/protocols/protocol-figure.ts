@@ -51,7 +51,7 @@ export type NodeDescription = {
   readonly epoch?: string | undefined;
   /** What the node is waiting for, such as a count towards a quorum. */
   readonly status?: Detail | undefined;
-  /** The name of the timer to draw as a ring. */
+  /** The name of the timer to draw as a bar. */
   readonly timer?: string | undefined;
 };
 
@@ -60,7 +60,7 @@ export type MessageDescription = {
   readonly label: string;
   /** The value that the message carries or refers to. It follows the label, and gives the message its colour. */
   readonly value?: string | undefined;
-  /** A `heartbeat` has an arrow while nothing else is in flight. `background` traffic never has one. */
+  /** A `heartbeat` is drawn faintly, and `background` traffic only while the run is paused. */
   readonly routine?: 'heartbeat' | 'background';
   /** True for a client's request. The trace does not say which value it carries. */
   readonly isRequest?: boolean;

@@ -42,6 +42,13 @@ export function getEpochColourCssVar(tint: number): string {
   return tint < 1 ? 'var(--faint)' : `var(--epoch-${(tint - 1) % epochColourCount})`;
 }
 
+/** Returns the CSS expressions for a solid shape in that colour, and for the text on it. Amber is too light for white text. */
+export function getEpochFillCssVars(tint: number): { readonly fill: string; readonly text: string } {
+  return tint % epochColourCount === 1
+    ? { fill: 'var(--amber)', text: 'var(--on-amber)' }
+    : { fill: getEpochColourCssVar(tint), text: 'var(--on-epoch)' };
+}
+
 function initialTheme(): Theme {
   const stored = loadPreference(storageKey);
   if (stored === 'dark' || stored === 'light') return stored;

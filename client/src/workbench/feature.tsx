@@ -103,6 +103,8 @@ export type Feature = {
   readonly unsavedData?: (stores: Stores) => readonly Action[];
   /** Returns the actions of this feature that the headline narrates. */
   readonly causes?: (stores: Stores, run: NarratedRun) => readonly Cause[];
+  /** Returns the action that gives a node a browser tab of its own, if this page offers that. */
+  readonly openInTab?: (stores: Stores, member: Member) => Action | undefined;
   /** Returns a headline that replaces the usual one, or null. */
   readonly headline?: (stores: Stores) => HeadlineText | null;
 };

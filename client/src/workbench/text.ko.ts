@@ -68,6 +68,7 @@ export const byzantineState: typeof byzantineStateText.value = {
 export const nodeState: typeof nodeStateText.value = {
   silent: '응답 없음',
   crashed: '다운',
+  closed: '탭 닫힘',
   left: '나감',
   stopped: '종료',
 };
@@ -187,8 +188,6 @@ export const picture: typeof pictureText.value = {
   conflicting: (entry) => `${entry} (충돌)`,
   client: '클라이언트',
   spare: '예비 노드',
-  heldBy: (name) => `${name}의 탭에서 실행`,
-  ownTab: '별도 탭에서 실행',
   starting: '시작하는 중',
   linking: '노드들이 서로 연결하고 있습니다.',
   reconnecting: '다시 연결 중',

@@ -55,6 +55,7 @@ export const byzantineStateText = defineText('byzantineState', {
 export const nodeStateText = defineText('nodeState', {
   silent: 'not responding',
   crashed: 'crashed',
+  closed: 'tab closed',
   left: 'left',
   stopped: 'stopped',
 });
@@ -184,8 +185,6 @@ export const pictureText = defineText('picture', {
   conflicting: (entry: string) => `${entry} (conflicting)`,
   client: 'client',
   spare: 'spare',
-  heldBy: (name: string) => `in ${name}’s tab`,
-  ownTab: 'in its own tab',
   starting: 'starting',
   linking: 'The nodes are connecting to each other.',
   reconnecting: 'reconnecting',

@@ -21,22 +21,14 @@ const tolerance = 2 * fontSize;
 export function findFigureProblems(figure: Figure): readonly string[] {
   return Object.entries(minCanvases).flatMap(([name, canvas]) =>
     arrangePanels(figure, canvas).flatMap(([panel, bounds]) => {
-      const shapes = panel.draw(bounds);
-      const texts = shapes
-        .filter((shape) => shape.type === 'text')
-        .map(({ text, ...shape }) => ({ text, box: measureText({ text, ...shape }) }));
-      const targets = shapes
-        .filter((shape) => shape.type === 'target')
-        .map(({ label, box }) => ({ text: label, box }));
+      const texts = panel.draw(bounds).filter((shape) => shape.type === 'text');
       const { width, height } = panel.minSize;
       return [
         ...(width > bounds.width + 1 || height > bounds.height + 1
           ? [`a panel needs ${width} × ${height}`]
           : []),
-        ...(/NaN|undefined/.test(JSON.stringify(shapes)) ? ['a value is missing'] : []),
         ...texts.flatMap(({ text }) => (text.endsWith('…') ? `"${text}" is truncated` : [])),
-        ...findCollisions(texts, bounds),
-        ...findCollisions(targets, bounds),
+        ...findCoveredShapes(panel, bounds),
       ].map((problem) => `${name}: ${problem}`);
     }),
   );
@@ -47,14 +39,16 @@ export function findCoveredShapes(panel: Panel, size: Size): readonly string[] {
   const bounds = { x: 0, y: 0, ...size };
   const shapes = panel.draw(bounds);
   const texts = shapes.flatMap((shape) =>
-    shape.type === 'text' ? { text: shape.text, box: measureText(shape) } : [],
+    shape.type === 'text' ? { ...shape, box: measureText(shape) } : [],
   );
   const targets = shapes.flatMap((shape) =>
     shape.type === 'target' && !shape.isKeyboardOnly ? { text: shape.label, box: shape.box } : [],
   );
   // A node's value and a message's label are inside their buttons.
-  const captions = texts.filter(({ box }) =>
-    targets.every((target) => measureOverlap(box, target.box) < 0.95 * box.width * box.height),
+  const captions = texts.filter(
+    ({ box, isEnclosed }) =>
+      !isEnclosed &&
+      targets.every((target) => measureOverlap(box, target.box) < 0.95 * box.width * box.height),
   );
   return [
     ...(/NaN|undefined/.test(JSON.stringify(shapes)) ? ['a value is missing'] : []),
@@ -77,8 +71,8 @@ function findCollisions(
   ]);
 }
 
-function measureText({ text, x, y, align = 'middle' }: TextShape): Box {
-  const width = estimateWidth(text);
+function measureText({ text, suffix = '', x, y, align = 'middle' }: TextShape): Box {
+  const width = estimateWidth(text + suffix);
   return {
     x: x - width * { start: 0, middle: 0.5, end: 1 }[align],
     y: y - fontSize / 2,

@@ -52,7 +52,5 @@ export function findLessonPlaces(session: LessonSession): Places {
     shape.type === 'target' ? (shape.subject.node ?? []) : [],
   );
   const order = [...new Set([...lanes, ...voters])];
-  return (
-    placed?.places ?? new Map(order.map((node, i) => [node, { x: i / order.length, y: 0, side: 'below' }]))
-  );
+  return placed?.places ?? new Map(order.map((node, i) => [node, { x: i / order.length, y: 0 }]));
 }

@@ -10,7 +10,7 @@ import { sparesText } from './text.js';
 /** The new tab takes over the node with its key and its disk, so the others see a restart. A phone would suspend this tab. */
 export function openSpareInTab(tab: NodeInfo | undefined): Action {
   return {
-    label: () => sparesText.value.move,
+    label: () => sparesText.value.moveNamed(tab?.name ?? ''),
     isAvailable: ({ roster }) =>
       !isMobileDevice() &&
       tab?.holder !== undefined &&

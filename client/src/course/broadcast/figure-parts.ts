@@ -28,8 +28,8 @@ const maxValueWidth = 60;
 
 /** The places of a sender and three receivers, with a clear line between any two. */
 const diamond: readonly Place[] = [
-  { x: 0.5, y: 0.11, side: 'right' },
-  { x: 0.5, y: 0.83, side: 'right' },
+  { x: 0.5, y: 0.08 },
+  { x: 0.5, y: 0.9 },
   { x: 0.12, y: 0.5 },
   { x: 0.88, y: 0.5 },
 ];

@@ -28,9 +28,11 @@ export function describeAcceptor(run: TracedRun, id: NodeId): Actor {
   };
 }
 
+const card = { width: 114, rowCount: 3 };
+
 /** Places three acceptors along the bottom of a network. */
 export function placeAcceptors(run: TracedRun, ids: readonly NodeId[]): readonly (Actor & Place)[] {
-  return ids.map((id, i) => ({ ...describeAcceptor(run, id), x: 0.13 + 0.36 * i, y: 0.68 }));
+  return ids.map((id, i) => ({ ...describeAcceptor(run, id), x: 0.14 + 0.36 * i, y: 0.78, card }));
 }
 
 /** Returns a ballot's messages to running nodes, in one list for each of the kinds that has been sent. */

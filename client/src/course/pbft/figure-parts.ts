@@ -86,7 +86,7 @@ export function describePhases(run: TracedRun, sequence = 1, view = 0): readonly
           paint: votes >= quorum ? 'solid' : 'outline',
         }),
       );
-    return { title: kind.toLowerCase(), width: 66, arrows, badges, badgeWidth: eventHeight };
+    return { title: kind.toLowerCase(), width: 64, arrows, badges, badgeWidth: eventHeight };
   };
   const prePrepare: Phase = {
     title: 'pre-prepare',
@@ -143,14 +143,14 @@ export function drawRivalRequests(run: TracedRun): Figure {
   const prePrepares = listPhaseMessages(run, 'PrePrepare');
   const progress = listProgress(run);
   const actors = [
-    ...clients.map((id, i) => ({ ...run.client(id), x: 0.07 + 0.86 * i, y: 0.15 })),
-    { ...describeReplica(run, primary), x: 0.5, y: 0.35, side: 'above' as const },
+    ...clients.map((id, i) => ({ ...run.client(id), x: 0.07 + 0.86 * i, y: 0.08 })),
+    { ...describeReplica(run, primary), x: 0.5, y: 0.3, card: { width: 112, rowCount: 2 } },
     ...backups.map((id, i) => {
       const slot = progress.find(({ at }) => at === id);
-      return { ...run.node(id), value: slot?.text, tone: slot?.tone, x: 0.1 + 0.4 * i, y: 0.77 };
+      return { ...run.node(id), value: slot?.text, tone: slot?.tone, x: 0.14 + 0.36 * i, y: 0.9 };
     }),
   ];
-  return [network({ actors, arrows: [...requests, ...prePrepares] })];
+  return [network({ actors, card: { width: 104, rowCount: 1 }, arrows: [...requests, ...prePrepares] })];
 }
 
 /** Returns the columns of the last replica's client: its request for a sequence number, and the replies. */
@@ -172,7 +172,7 @@ export function describeClientPhases(
         summary['number'] === number && to === receiver && [from, to].includes(client),
     ).map((message) => ({ ...message, tone: getValueTone(sequence === 1 ? 'pizza' : 'tea') }));
   return [
-    { title: text.request, width: 52, arrows: list('Request', run.voters[0]) },
+    { title: text.request, width: 50, arrows: list('Request', run.voters[0]) },
     { title: text.reply, width: 36, arrows: list('Reply', client) },
   ];
 }

@@ -2,7 +2,7 @@ import { majority, type NodeId } from '@quorate/protocols/core';
 import type { Panel } from '../../figure/figure.js';
 import type { Actor } from '../../figure/parts/actor.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
-import { type Detail, voteCount } from '../../figure/parts/details.js';
+import { countTowardsQuorum, type Detail } from '../../figure/parts/details.js';
 import { network, triangle } from '../../figure/parts/network.js';
 import { keepLatest } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
@@ -48,7 +48,7 @@ export function drawVotes(run: TracedRun, afterTerm: number): Panel {
   return drawTriangle(run, arrows, (node) => {
     const vote = findVote(run, node, term);
     if (vote === undefined) return [];
-    if (vote !== node) return [{ text: text.votedFor(run.nameOf(vote)) }];
+    if (vote !== node) return [{ text: text.votedFor(run.nameOf(vote)), tone: getCandidateTone(run, vote) }];
     const granted = keepLatest(run.messages('RequestVoteResponse')).filter(
       ({ to, epoch, answer, fate }) =>
         to === node && epoch === term && answer === 'yes' && fate === 'delivered',
@@ -56,8 +56,11 @@ export function drawVotes(run: TracedRun, afterTerm: number): Panel {
     const { length } = run.voters;
     const waitedMs = candidates.length > 1 ? findExpiredTimeoutMs(run, node, term) : undefined;
     const cause = waitedMs === undefined ? text.timedOut : text.waited(waitedMs);
-    const votes = voteCount(1 + granted.length, length, majority(length));
-    return [{ text: cause }, { ...votes, text: text.ownVote(granted.length) }];
+    const votes = countTowardsQuorum('votes', 1 + granted.length, majority(length));
+    return [
+      { text: cause },
+      { ...votes, text: text.ownVote(granted.length), tone: getCandidateTone(run, node) },
+    ];
   });
 }
 
@@ -102,21 +105,19 @@ function drawTriangle(
     if (state === undefined) return node;
     const isLeader = state.role === 'leader';
     if (node.isCrashed) return { ...node, details: [isLeader && text.election.formerLeader(state.epoch)] };
-    const choice = run.voters.find((voter) => voter === state.leader) ?? findVote(run, id, state.epoch);
     return {
       ...node,
-      tone: choice === undefined ? undefined : getCandidateTone(run, choice),
       isLeader,
-      // All rings have the same scale, so the shortest one runs out first.
+      // All bars have the same scale, so the shortest one runs out first.
       timer: (getTimeLeftMs(run, id) ?? 0) / timeoutRange.maxMs,
       details: [text.role(state.role, state.epoch), ...listDetails(id)],
     };
   };
   const [top = '', left = '', right = ''] = run.voters;
   const actors = [
-    { ...describe(top), ...triangle.top, y: 0.16 },
-    { ...describe(left), x: 0.15, y: 0.62 },
-    { ...describe(right), x: 0.85, y: 0.62 },
+    { ...describe(top), ...triangle.top, x: 0.56 },
+    { ...describe(left), x: 0.15, y: 0.9 },
+    { ...describe(right), x: 0.85, y: 0.9 },
   ];
-  return network({ actors, arrows, minSize: { width: 320, height: 254 } });
+  return network({ actors, arrows, card: { width: 120, rowCount: 3 }, minSize: { width: 320, height: 254 } });
 }

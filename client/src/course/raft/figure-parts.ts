@@ -1,7 +1,7 @@
 import { getEpochAtIndex, majority, type NodeId } from '@quorate/protocols/core';
 import type { Actor } from '../../figure/parts/actor.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
-import { voteCount } from '../../figure/parts/details.js';
+import { countTowardsQuorum } from '../../figure/parts/details.js';
 import type { LogRow } from '../../figure/parts/logs.js';
 import { figureText } from '../../figure/text.js';
 import { keepLatest, type TracedMessage } from '../../figure/traced-messages.js';
@@ -18,7 +18,7 @@ export function describeNode(run: TracedRun, id: NodeId): Actor {
   const { length } = run.voters;
   const value = run.getAppliedCommand(id);
   const cell = run.log(id).cells[state.appliedIndex - 1];
-  // With a rule switched off, the log may no longer contain the command in the circle.
+  // With a rule switched off, the log may no longer contain the command in the card.
   const isOverwritten = value !== undefined && cell?.overwritten === value && cell.text !== value;
   return {
     ...node,
@@ -27,7 +27,7 @@ export function describeNode(run: TracedRun, id: NodeId): Actor {
     isLeader: role === 'leader',
     details: [
       raftFigureText.value.role(role, epoch),
-      votes && voteCount(granted.size, length, majority(length)),
+      votes && countTowardsQuorum('votes', granted.size, majority(length)),
       isOverwritten && { text: raftFigureText.value.hadApplied(value), tone: 'fault' },
     ],
   };

@@ -2,7 +2,7 @@ import { getEpochAtIndex, majority, type NodeId, type Observation } from '@quora
 import type { Figure, Panel } from '../../figure/figure.js';
 import type { Actor } from '../../figure/parts/actor.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
-import { type Detail, disk, voteCount } from '../../figure/parts/details.js';
+import { countTowardsQuorum, type Detail, disk } from '../../figure/parts/details.js';
 import { type LogCell, logs } from '../../figure/parts/logs.js';
 import { type Row, type Sequence, sequence } from '../../figure/parts/sequence.js';
 import { getClientId, keepFirst, type TracedMessage } from '../../figure/traced-messages.js';
@@ -144,7 +144,11 @@ export function describeWrites(
 /** Returns the number of nodes whose ACKs the leader has received, including its own. */
 export function countAcks(run: TracedRun, acks: readonly Arrow[]): Detail {
   const { length } = run.voters;
-  return voteCount(1 + acks.filter(({ fate }) => fate === 'delivered').length, length, majority(length));
+  return countTowardsQuorum(
+    'acks',
+    1 + acks.filter(({ fate }) => fate === 'delivered').length,
+    majority(length),
+  );
 }
 
 /** Returns the nodes' histories, with a column for each zxid. A truncated transaction is struck out. */

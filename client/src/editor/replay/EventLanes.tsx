@@ -1,11 +1,12 @@
 import type { RunEvent } from '@quorate/grader/assignments';
 import { listNodeIds } from '@quorate/grader/sdk';
 import { useMemo } from 'preact/hooks';
-import { drawActor } from '../../figure/parts/actor.js';
+import { drawCrown } from '../../figure/parts/card.js';
 import { drawEvent, drawLifeline, drawMessage } from '../../figure/parts/lanes.js';
 import { ShapeView } from '../../figure/ShapeView.js';
 import {
   drawBox,
+  drawCircle,
   drawCross,
   drawLine,
   fontSize,
@@ -139,9 +140,10 @@ function drawStep(event: RunEvent, index: number, { locate }: Axes): readonly Sh
   const [at, centre] = [event.node, locate(event.node, index)];
   if (event.kind === 'crash' || event.after === null) return [drawCross(centre)];
   const [before, { role, epoch }] = [event.before?.display, event.after.display];
-  const isLeader = role === 'leader' && before?.role !== role;
-  return isLeader || epoch === undefined || epoch === before?.epoch
-    ? drawActor({ id: at, name: at, isLeader }, centre, 4)
+  const dot = drawCircle(centre, 4, 'outline', 'muted');
+  if (role === 'leader' && before?.role !== role) return [dot, drawCrown({ ...centre, y: centre.y - 12 })];
+  return epoch === undefined || epoch === before?.epoch
+    ? [dot]
     : drawEvent({ at, text: truncate(`${epoch}`, 2 * fontSize) }, centre);
 }
 

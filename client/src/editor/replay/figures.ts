@@ -3,6 +3,7 @@ import type { NodeState } from '@quorate/grader/sdk';
 import type { Panel } from '../../figure/figure.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
 import { type ClusterActor, cluster } from '../../figure/parts/cluster.js';
+import { describeCrash } from '../../figure/parts/details.js';
 import type { LogCell, LogRow } from '../../figure/parts/logs.js';
 import { truncate } from '../../figure/shapes.js';
 import { figureText } from '../../figure/text.js';
@@ -46,7 +47,7 @@ export function drawCluster(replay: RunReplay, { nodes, side }: ClusterState, ev
       isLeader: node.state?.display.role === 'leader',
       isCrashed: status === 'crashed',
       timer: timer && (timer.dueMs - event.timeMs) / timer.delayMs,
-      role: { text: describeNode(node), tone: status === 'crashed' ? 'fault' : 'muted' },
+      role: status === 'crashed' ? describeCrash(describeNode(node)) : { text: describeNode(node) },
     };
   });
   const paths = replay.messages.filter((path) => involvesEvent(path, index));
@@ -57,7 +58,8 @@ export function drawCluster(replay: RunReplay, { nodes, side }: ClusterState, ev
     }),
   );
   const others = nodes.length > maxNodesWithCuts ? [] : nodes.filter(({ id }) => !side.includes(id));
-  return cluster({ actors, arrows, cuts: side.flatMap((a) => others.map(({ id }) => [a, id] as const)) });
+  const links = side.flatMap((a) => others.map(({ id }) => ({ ends: [a, id], fault: 'cut' }) as const));
+  return cluster({ actors, arrows, links });
 }
 
 /** Returns the log of each node that runs the program, with the entries that the event has overwritten. */

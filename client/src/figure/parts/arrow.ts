@@ -24,8 +24,10 @@ import type { TracedMessage } from '../traced-messages.js';
 export type Arrow = Pick<TracedMessage, 'id' | 'from' | 'to' | 'fate' | 'tracked'> & {
   readonly label?: string | undefined;
   readonly tone?: Tone | undefined;
-  /** Whether this is routine traffic, such as a heartbeat. Between nodes, it is only a small moving dot. */
+  /** Whether this is routine traffic, such as a heartbeat. */
   readonly isFaint?: boolean;
+  /** Between cards, replaces the arrow by something that moves in the interval `during`. */
+  readonly travelsAs?: 'dot' | 'label' | undefined;
   /** Whether the label selects the message's link instead of the message. */
   readonly selectsLink?: boolean;
   /** When a message in flight leaves and arrives. By default, it takes one message delay from when it is drawn. */
@@ -42,14 +44,13 @@ const unsentDistance = 9;
  * never sent has a cross at its sender, and no arrowhead.
  */
 export function drawArrow(arrow: Arrow, from: Point, to: Point): readonly Shape[] {
-  const { id, fate, tone = 'muted', during, isFaint = false } = arrow;
+  const { id, fate, tone = 'muted', during } = arrow;
   const marker: Shape =
     during === undefined
       ? { type: 'marker', key: id, sentMs: arrow.tracked?.sentMs, from, to, tone }
-      : { type: 'moving', key: id, kind: 'message', from, to, tone, during, isFaint };
-  if (isFaint && during !== undefined) return [marker];
+      : { type: 'moving', key: id, kind: 'message', from, to, tone, during, isFaint: false };
   if (fate === 'lost') {
-    const end = interpolate(from, to, lossFraction);
+    const end = locateLoss(from, to);
     return [drawLine(from, end, 'pale', tone), drawCross(end)];
   }
   const { x, y } = getDirection(from, to);
@@ -70,6 +71,10 @@ export function drawArrow(arrow: Arrow, from: Point, to: Point): readonly Shape[
   ];
 }
 
+export function locateLoss(from: Point, to: Point): Point {
+  return interpolate(from, to, lossFraction);
+}
+
 /** Labels a waiting message as not sent yet. Use it where the sender may crash before the message leaves. */
 export function markIfNotSentYet(arrow: Arrow): Arrow {
   if (arrow.fate !== 'held' && arrow.fate !== 'ready') return arrow;
@@ -84,7 +89,7 @@ export function listLabelLines({ label, fate }: Arrow): readonly string[] {
 }
 
 export function measureLabel(lines: readonly string[]): Size {
-  return { width: Math.max(...lines.map(estimateWidth)) + 14, height: lines.length * lineHeight + 4 };
+  return { width: Math.max(...lines.map(estimateWidth)) + 12, height: lines.length * lineHeight + 4 };
 }
 
 /** Draws a message's label in a rounded box, which selects the message. */
@@ -96,7 +101,11 @@ export function drawLabel(arrow: Arrow, box: Box): readonly Shape[] {
   return [
     drawBox(box, 'outline', tone, 10),
     ...lines.map((line, i) =>
-      drawText(line, { x, y: box.y + 2 + (i + 0.5) * lineHeight }, { tone, isBold: i === 0 }),
+      drawText(
+        line,
+        { x, y: box.y + 2 + (i + 0.5) * lineHeight },
+        { tone, isBold: i === 0, isEnclosed: true },
+      ),
     ),
     ...(subject === undefined
       ? []

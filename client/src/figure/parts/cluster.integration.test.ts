@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { findCoveredShapes } from '../../../testing/lessons/check-figure.js';
 import type { Panel } from '../figure.js';
-import { getCentre, measureDistance } from '../shapes.js';
-import { nodeRadius } from './actor.js';
+import { centreBox, getCentre, measureDistance, measureOverlap } from '../shapes.js';
+import { measureCardHeight } from './card.js';
 import { type ClusterActor, cluster } from './cluster.js';
 import {
   clusterLogs,
@@ -11,9 +11,10 @@ import {
   markConflicts,
   measureClusterLogs,
 } from './cluster-logs.js';
-import { voteCount } from './details.js';
+import { countTowardsQuorum, describeCrash } from './details.js';
 import type { LogCell } from './logs.js';
 
+const cardHeight = measureCardHeight(2);
 const phone = { x: 0, y: 0, width: 366, height: 320 };
 
 function createActors(count: number): readonly ClusterActor[] {
@@ -24,7 +25,7 @@ function createActors(count: number): readonly ClusterActor[] {
     isSelf: i === 0,
     isLeader: count <= 9,
     role: { text: 'candidate, term 12' },
-    status: voteCount(2, 3, 3, '2/3 votes'),
+    status: countTowardsQuorum('votes', 2, 3),
   }));
 }
 
@@ -35,6 +36,7 @@ function listTexts(panel: Panel, box = phone): readonly string[] {
 test.each([
   [366, 320],
   [366, 270],
+  [366, 210],
   [336, 290],
   [356, 200],
   [460, 230],
@@ -50,34 +52,77 @@ test.each([
       .toEqual([]);
 });
 
-test.each([3, 4, 5])('shows the value, role and count of each of %i nodes on a phone', (count) => {
-  const texts = listTexts(cluster({ actors: createActors(count) }));
-  for (const expected of ['pizza', 'candidate', '2/3 votes'])
+test.each([3, 4])('shows the value, role and count of each of %i nodes on a phone', (count) => {
+  const texts = listTexts(cluster({ actors: createActors(count) }), { ...phone, height: 210 });
+  for (const expected of ['pizza', 'candidate', '2/3'])
     expect(texts.filter((text) => text.startsWith(expected))).toHaveLength(count);
 });
 
-test('continues a long status on the line that a node without a role leaves free', () => {
-  const status = { text: 'suspects Jun & Minji' };
-  const actors = createActors(4).map((actor) => ({ ...actor, role: undefined, status }));
-  expect(listTexts(cluster({ actors }), { ...phone, height: 210 }).join(' ')).toContain(status.text);
+test('keeps the counts of five nodes on a phone, and a count’s noun on a laptop', () => {
+  const listCounts = (count: number, box: typeof phone) =>
+    new Set(listTexts(cluster({ actors: createActors(count) }), box).filter((text) => text.startsWith('2')));
+  expect(listCounts(5, { ...phone, height: 200 })).toEqual(new Set(['2/3 votes']));
+  expect(listCounts(4, { ...phone, width: 580, height: 380 })).toEqual(new Set(['2/3 votes']));
+});
+
+test('keeps every node in its place, whatever it shows', () => {
+  const listBoxes = (actors: readonly ClusterActor[]) =>
+    cluster({ actors })
+      .draw(phone)
+      .flatMap((shape) => (shape.type === 'target' ? shape.box : []));
+  for (const count of [3, 4, 5, 9]) {
+    const actors = createActors(count);
+    expect(listBoxes(actors.map(({ id }) => ({ id, name: id, isCrashed: true })))).toEqual(listBoxes(actors));
+  }
+});
+
+test('labels one of many equal messages, on a track where the label covers no card', () => {
+  const ids = ['0', '1', '2', '3'];
+  const during = { fromMs: 0, untilMs: 25 };
+  const arrows = ids.flatMap((from) =>
+    ids.map(
+      (to) =>
+        ({
+          id: from + to,
+          from,
+          to,
+          fate: 'inFlight',
+          label: 'PREPARE #1, pizza',
+          travelsAs: 'label',
+          during,
+        }) as const,
+    ),
+  );
+  const shapes = cluster({ actors: createActors(4), arrows }).draw({ ...phone, height: 210 });
+  const messages = shapes.flatMap((shape) =>
+    shape.type === 'moving' && shape.kind === 'message' ? shape : [],
+  );
+  const ends = messages.flatMap(({ label, from, to }) =>
+    label ? [from, to].map((at) => centreBox(at, label.size)) : [],
+  );
+  expect([messages.length, ends.length]).toEqual([12, 2]);
+  for (const shape of shapes.filter((each) => each.type === 'target'))
+    expect(ends.map((box) => measureOverlap(box, shape.box))).toEqual([0, 0]);
 });
 
 test.each([4, 9, 30, 40])('marks the viewer among %i nodes', (count) => {
   expect(
-    listTexts(cluster({ actors: createActors(count) })).filter((text) => text.endsWith('you')),
+    cluster({ actors: createActors(count) })
+      .draw(phone)
+      .filter((shape) => shape.type === 'text' && /you/.test(shape.text + shape.suffix)),
   ).toHaveLength(1);
 });
 
 test('keeps every link clear of the other nodes, even if a lesson drew three in a row', () => {
   const given = [{ x: 0.5, y: 0.1 }, ...[0.1, 0.5, 0.9].map((x) => ({ x, y: 0.8 }))];
-  const places = new Map(given.map((place, i) => [`${i}`, { ...place, side: 'below' } as const]));
+  const places = new Map(given.map((place, i) => [`${i}`, place]));
   const centres = cluster({ actors: createActors(4), places })
     .draw(phone)
     .flatMap((shape) => (shape.type === 'target' ? getCentre(shape.box) : []));
   for (const a of centres)
     for (const b of centres)
       for (const other of centres.filter((each) => each !== a && each !== b))
-        expect(measureDistance(other, a, b)).toBeGreaterThan(nodeRadius);
+        expect(measureDistance(other, a, b)).toBeGreaterThan(cardHeight);
 });
 
 test('crosses out only a crashed node, and dashes only an uncommitted value', () => {
@@ -86,13 +131,14 @@ test('crosses out only a crashed node, and dashes only an uncommitted value', ()
       .draw(phone)
       .flatMap((shape) => (shape.type === 'path' ? `${shape.paint} ${shape.tone}` : []));
   const node = { id: '0', name: 'Ada', value: 'tea', tone: 1, isTentative: true };
-  const crashed = listPaints({ actors: [{ ...node, isCrashed: true }] });
+  const crashed = listPaints({ actors: [{ ...node, isCrashed: true, role: describeCrash('crashed') }] });
   const silent = listPaints({ actors: [{ ...node, isSilent: true }] });
   const arrows = (['lost', 'held'] as const).map((fate) => ({ id: fate, from: '0', to: '1', fate }));
-  const faulty = listPaints({ actors: createActors(2), arrows, cuts: [['0', '1']] });
-  expect(crashed).toEqual([...silent, 'thick fault']);
-  expect([...crashed, ...faulty].join()).not.toContain('dashed');
-  expect(listPaints({ actors: [node] })).toEqual(['dashed 1']);
+  const faulty = listPaints({ actors: createActors(2), arrows, links: [{ ends: ['0', '1'], fault: 'cut' }] });
+  expect(crashed).toContain('thick fault');
+  expect(silent.join()).not.toContain('fault');
+  expect([...crashed, ...silent, ...faulty].join()).not.toContain('dashed');
+  expect(listPaints({ actors: [node] })).toContain('dashed 1');
 });
 
 function createRow(name: string, length: number) {
@@ -261,5 +307,5 @@ test.each([
     shape.type === 'target' && shape.subject.node ? getCentre(shape.box) : [],
   );
   const label = shapes.filter((shape) => shape.type === 'text').find(({ text }) => text.endsWith('no-op'));
-  expect(label && from && to && measureDistance(label, from, to)).toBeLessThan(nodeRadius);
+  expect(label && from && to && measureDistance(label, from, to)).toBeLessThan(cardHeight / 3);
 });

@@ -1,6 +1,8 @@
+import { redact } from '../../ui/redaction/redact.js';
 import {
   drawBox,
   drawCircle,
+  drawCross,
   drawPath,
   drawText,
   estimateWidth,
@@ -9,13 +11,17 @@ import {
   type Point,
   type Shape,
   type Tone,
+  truncate,
 } from '../shapes.js';
 import { figureText } from '../text.js';
 
-/** One line of a node's caption: text after an optional icon. */
+/** One line about a node: text after an optional icon. */
 export type Detail = {
   readonly text: string;
+  /** What replaces the text if space is short, longest first. */
+  readonly shortForms?: readonly string[];
   readonly tone?: Tone | undefined;
+  readonly isEnclosed?: boolean;
   readonly isBold?: boolean;
   readonly isStruck?: boolean;
   /** Draws the text on a solid background, which marks the viewer's own node. */
@@ -24,22 +30,38 @@ export type Detail = {
 };
 
 const iconGap = 4;
-const voteWidth = 11;
+const dotWidth = 10;
+const maxDots = 7;
 const badgePadding = 7;
 
-/** Returns a count such as "2 of 3" after a dot for each voter. It is green from `quorum` votes. */
-export function voteCount(
+/** Returns a count such as "2 votes, needs 3", with a dot for each member of the quorum. Its shortest form is "2/3". */
+export function countTowardsQuorum(
+  what: keyof typeof figureText.value.counted,
   count: number,
-  total: number,
-  quorum: number,
-  text = figureText.value.count(count, total),
+  needed: number,
 ): Detail {
-  const tone = count >= quorum ? 'good' : 'plain';
+  const { counted, tally, fraction } = figureText.value;
+  const shown = Math.min(count, needed);
+  // The size of a quorum comes from another tab.
+  const total = Math.max(count, needed);
+  const dotCount = total <= maxDots ? total : 0;
   const draw = ({ x, y }: Point) =>
-    Array.from({ length: total }, (_, i) =>
-      drawCircle({ x: x + (i + 0.5) * voteWidth, y }, 3.8, i < count ? 'solid' : 'outline', tone),
+    Array.from({ length: dotCount }, (_, i) =>
+      drawCircle({ x: x + (i + 0.5) * dotWidth, y }, 3.2, i < count ? 'solid' : 'outline'),
     );
-  return { text, tone, isBold: true, icon: { width: total * voteWidth, draw } };
+  return {
+    text: tally(count, needed, counted[what](count)),
+    shortForms: [fraction(shown, needed, counted[what](needed)), `${shown}/${needed}`],
+    tone: 'plain',
+    isBold: true,
+    icon: { width: dotCount * dotWidth, draw },
+  };
+}
+
+/** Returns a red cross with the words for a crash. */
+export function describeCrash(text: string): Detail {
+  const draw = ({ x, y }: Point) => [drawCross({ x: x + 6, y }, 4.5)];
+  return { text, tone: 'fault', isBold: true, icon: { width: 13, draw } };
 }
 
 /** Returns a dial on which `fraction` of a duration has elapsed, with its reading. */
@@ -67,11 +89,40 @@ export function measureDetail({ text, icon, isBadge }: Detail): number {
 
 /** Draws a detail to the right of a point. */
 export function drawDetail(detail: Detail, left: Point): readonly Shape[] {
-  const { text, icon, isBadge, tone = 'muted', ...style } = detail;
+  const { text, icon, isBadge, shortForms: _, tone = 'muted', ...style } = detail;
   if (isBadge) {
     const box = { x: left.x, y: left.y - 7.5, width: measureDetail(detail), height: 15 };
-    return [drawBox(box, 'solid', tone, 8), drawText(text, getCentre(box), { ...style, tone: 'inverse' })];
+    return [drawBox(box, 'solid', tone, 8), drawText(text, getCentre(box), { ...style, on: tone })];
   }
   const x = left.x + (icon === undefined ? 0 : icon.width + iconGap);
   return [...(icon?.draw(left) ?? []), drawText(text, { x, y: left.y }, { ...style, tone, align: 'start' })];
+}
+
+/** Returns the longest form of a detail that fits, with its icon, or undefined if none does. */
+export function shortenDetail(detail: Detail, maxWidth: number): Detail | undefined {
+  return [detail.text, ...(detail.shortForms ?? [])]
+    .map((text) => ({ ...detail, text }))
+    .find((form) => measureDetail(form) <= maxWidth);
+}
+
+/** Makes a detail fit one line. If no form does, it loses its icon, then what follows a comma, and then its end. */
+export function fitDetail(detail: Detail, maxWidth: number): Detail {
+  const { icon: _, ...plain } = detail;
+  const [head = ''] = redact(detail.text).split(', ');
+  return (
+    shortenDetail(detail, maxWidth) ??
+    shortenDetail(plain, maxWidth) ?? { ...plain, text: truncate(head, maxWidth) }
+  );
+}
+
+/** Breaks a detail that has no form that fits into lines, after a comma if possible. */
+export function wrapDetail(detail: Detail, maxWidth: number): readonly Detail[] {
+  if (shortenDetail(detail, maxWidth)) return [detail];
+  const words = redact(detail.text).split(' ');
+  const take = (count: number): Detail => ({ ...detail, text: words.slice(0, count).join(' ') });
+  const fitting = words.filter((_word, i) => i === 0 || measureDetail(take(i + 1)) <= maxWidth);
+  const count = 1 + fitting.findLastIndex((word) => word.endsWith(',')) || fitting.length;
+  const { icon: _, ...plain } = detail;
+  const rest = words.slice(count).join(' ');
+  return [take(count), ...(rest === '' ? [] : wrapDetail({ ...plain, text: rest }, maxWidth))];
 }

@@ -25,6 +25,8 @@ type Candidate = { readonly route: Route; readonly box: Box; readonly cost: numb
 
 /** Positions along an arrow, best first. */
 const fractions = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
+/** Distances from an arrow at which a label that is wider than the gap between two cards is tried. */
+const clearances = [20, 32, 44, 56, 68, 80];
 /** The highest cost at which a label is repeated on another arrow. */
 const maxRepeatCost = 15;
 /** Maximum number of equal messages that may each have a label. */
@@ -84,19 +86,27 @@ function isMisleading(box: Box, own: Route, routes: readonly Route[]): boolean {
   return routes.some((other) => measure(other) < limit && getText(other) !== getText(own));
 }
 
-/** Returns positions on an arrow and touching it. One of two parallel arrows has only its outer side. */
+/**
+ * Returns positions on an arrow, touching it and, as a last resort, clear of the cards at its ends. One of two parallel
+ * arrows prefers its outer side.
+ */
 function listPositions({ arrow, from, to, offset }: Route, bounds: Box): readonly Box[] {
   const size = measureLabel(listLabelLines(arrow));
   const direction = getDirection(from, to);
   const distance = (Math.abs(direction.y) * size.width + Math.abs(direction.x) * size.height) / 2;
-  const sides = offset === 0 ? [0, -1, 1] : [Math.sign(offset)];
-  return sides.flatMap((side) =>
-    fractions.map((fraction) => {
-      const { x, y } = interpolate(from, to, fraction);
-      const centre = { x: x - direction.y * side * distance, y: y + direction.x * side * distance };
-      return moveInside(centreBox(centre, size), bounds);
-    }),
-  );
+  const place = (fraction: number, shift: number): Box => {
+    const { x, y } = interpolate(from, to, fraction);
+    return moveInside(centreBox({ x: x - direction.y * shift, y: y + direction.x * shift }, size), bounds);
+  };
+  const sides = offset === 0 ? [-1, 1] : [Math.sign(offset)];
+  return [
+    ...[...(offset === 0 ? [0] : []), ...sides].flatMap((side) =>
+      fractions.map((at) => place(at, side * distance)),
+    ),
+    ...[...sides, ...(offset === 0 ? [] : [-Math.sign(offset)])].flatMap((side) =>
+      clearances.map((extra) => place(0.5, side * (distance + extra))),
+    ),
+  ];
 }
 
 /** Approximates an arrow by small boxes. */

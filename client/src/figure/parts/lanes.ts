@@ -58,7 +58,7 @@ export function drawEvent(
 ): readonly Shape[] {
   const { text, icon, tone = 'plain', paint = 'outline', isBold = false, isStruck = false } = event;
   const half = measureDetail(event) / 2;
-  const style = { tone: paint === 'solid' ? 'inverse' : tone, isBold, isStruck } as const;
+  const style = { tone, on: paint === 'solid' ? tone : undefined, isBold, isStruck };
   return [
     drawBox(centreBox({ x, y }, { width, height: eventHeight }), paint, tone, eventHeight / 2),
     ...(icon?.draw({ x: x - half, y }) ?? []),

@@ -218,7 +218,8 @@ function drawCell(
   const shapes = [
     drawBox(box, isCommitted ? 'solid' : isUnknown ? 'guide' : 'dashed', isSkipped ? 'muted' : tone),
     drawText(truncate(text, box.width), centre, {
-      tone: isCommitted ? 'inverse' : tone,
+      tone,
+      on: isCommitted ? (isSkipped ? 'muted' : tone) : undefined,
       isBold: true,
     }),
   ];

@@ -1,30 +1,32 @@
 import { expect, it } from 'vitest';
 import { minCanvases } from '../figure.js';
-import { lineHeight } from '../shapes.js';
-import { crownHeight, nodeRadius } from './actor.js';
-import { network } from './network.js';
+import { type Network, network } from './network.js';
 
-it('starts an arrow beyond a caption that it would cross after leaving its node', () => {
-  const shapes = network({
-    actors: [
-      { id: 'a', name: 'Ada', x: 0.2, y: 0.1, details: ['candidate, term 3'] },
-      { id: 'b', name: 'Jun', x: 0.8, y: 0.8 },
-    ],
+const ada = { id: 'a', name: 'Ada', x: 0.2, y: 0.3 };
+
+function draw(spec: Network) {
+  const shapes = network(spec).draw({ x: 0, y: 0, ...minCanvases.tall });
+  return {
+    cards: shapes.flatMap((shape) => (shape.type === 'target' ? shape.box : [])),
+    texts: shapes.flatMap((shape) => (shape.type === 'text' ? shape.text : [])),
+    marker: shapes.find((shape) => shape.type === 'marker'),
+  };
+}
+
+it('draws an arrow only between two cards', () => {
+  const { cards, marker } = draw({
+    actors: [ada, { id: 'b', name: 'Jun', x: 0.8, y: 0.9 }],
     arrows: [{ id: 'request', from: 'a', to: 'b', fate: 'inFlight' }],
-  }).draw({ x: 0, y: 0, ...minCanvases.tall });
-  const role = shapes.filter((shape) => shape.type === 'text').find(({ text }) => text.includes('term'));
-  const start = shapes.find((shape) => shape.type === 'marker')?.from;
-  expect(start?.y).toBeGreaterThan((role?.y ?? Number.NaN) + lineHeight / 2);
+  });
+  const [from, to] = cards;
+  expect(marker?.from.y).toBeGreaterThan(from ? from.y + from.height : Number.NaN);
+  expect(marker?.to.y).toBeLessThan(to?.y ?? Number.NaN);
 });
 
-it('ends an arrow above a leader’s crown', () => {
-  const shapes = network({
-    actors: [
-      { id: 'a', name: 'Ada', x: 0.5, y: 0.1, side: 'left' },
-      { id: 'b', name: 'Jun', x: 0.5, y: 0.5, isLeader: true },
-    ],
-    arrows: [{ id: 'request', from: 'a', to: 'b', fate: 'inFlight' }],
-  }).draw({ x: 0, y: 0, ...minCanvases.tall });
-  const end = shapes.find((shape) => shape.type === 'marker')?.to;
-  expect(end?.y).toBeLessThan(minCanvases.tall.height / 2 - nodeRadius - crownHeight);
+it('wraps a long line after its comma, and lets the card grow without moving its name', () => {
+  const [short] = draw({ actors: [ada] }).cards;
+  const { cards, texts } = draw({ actors: [{ ...ada, value: 'tea', details: ['candidate, term 1234'] }] });
+  expect(texts).toEqual(['candidate,', 'term 1234', 'tea', 'Ada']);
+  expect(cards[0]?.y).toBe(short?.y);
+  expect(cards[0]?.height).toBeGreaterThan(short?.height ?? Number.NaN);
 });

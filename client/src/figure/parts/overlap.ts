@@ -1,16 +1,7 @@
 import type { Panel } from '../figure.js';
-import {
-  type Box,
-  centreBox,
-  drawBox,
-  drawText,
-  getCentre,
-  lineHeight,
-  type Shape,
-  type Tone,
-  truncate,
-} from '../shapes.js';
-import { type Actor, listCaptionLines } from './actor.js';
+import { type Box, centreBox, drawBox, drawText, getCentre, type Shape, type Tone } from '../shapes.js';
+import type { Actor } from './actor.js';
+import { drawCard, layOutPage, measureCardHeight } from './card.js';
 
 export type OverlapSet = {
   readonly label: string;
@@ -73,29 +64,13 @@ function drawSet({ label, tone, isQuorum }: OverlapSet, box: Box, labelY: number
   ];
 }
 
-/** Draws a column of cards, each with an actor's caption. */
 function drawCards(actors: readonly Actor[], box: Box): readonly Shape[] {
-  const height = Math.max(...actors.map((actor) => listCaptionLines(actor).length)) * lineHeight + gap;
   const width = Math.min(maxCardWidth, box.width - 2 * gap);
+  const rowCount = Math.max(1, ...actors.map((actor) => layOutPage(actor, width).rowCount));
+  const height = measureCardHeight(rowCount);
   const { x, y: middle } = getCentre(box);
   return actors.flatMap((actor, i) => {
     const y = middle + (i - (actors.length - 1) / 2) * (height + gap);
-    const lines = listCaptionLines(actor);
-    const isFilled = actor.tone !== undefined;
-    return [
-      drawBox(
-        centreBox({ x, y }, { width, height }),
-        isFilled ? 'solid' : 'outline',
-        actor.tone ?? (actor.isByzantine ? 'fault' : 'muted'),
-        11,
-      ),
-      ...lines.map(({ text, tone = 'muted', isBold = false }, line) =>
-        drawText(
-          truncate(text, width - 4),
-          { x, y: y + (line - (lines.length - 1) / 2) * lineHeight },
-          { tone: isFilled ? 'inverse' : tone, isBold },
-        ),
-      ),
-    ];
+    return drawCard(actor, centreBox({ x, y }, { width, height }), layOutPage(actor, width, rowCount));
   });
 }

@@ -10,9 +10,9 @@ import {
   type Shape,
   truncate,
 } from '../shapes.js';
-import { type Actor, listCaptionLines } from './actor.js';
+import { type Actor, listLines } from './actor.js';
 import type { Arrow } from './arrow.js';
-import { drawDetail } from './details.js';
+import { drawCard, measureCardHeight } from './card.js';
 import { drawEvent, drawLifeline, drawMessage, type LocalEvent } from './lanes.js';
 
 export type Phase = {
@@ -37,7 +37,7 @@ export type Phases = {
   readonly note?: string | undefined;
 };
 
-const captionWidth = 66;
+const captionWidth = 72;
 const headerHeight = 2 * lineHeight + 6;
 const laneHeights = { min: 20, max: 76 };
 const maxWidth = 760;
@@ -91,24 +91,17 @@ export function phases({ actors, columns, note }: Phases): Panel {
 
 function drawLane(actor: Actor, box: Box): readonly Shape[] {
   const { y } = getCentre(box);
-  const lines = listCaptionLines(actor).slice(0, Math.floor(box.height / lineHeight));
   const [from, to] = [
     { x: box.x + captionWidth, y },
     { x: box.x + box.width, y },
   ];
-  const target: Shape = {
-    type: 'target',
-    box: { ...box, width: captionWidth },
-    label: actor.name,
-    subject: { node: actor.id },
-  };
-  return [
-    drawLifeline(from, to, actor.isByzantine || actor.isCrashed),
-    ...lines.flatMap((line, i) =>
-      drawDetail(line, { x: box.x, y: y + (i - (lines.length - 1) / 2) * lineHeight }),
-    ),
-    ...(actor.isClient ? [] : [target]),
-  ];
+  const lifeline = drawLifeline(from, to, actor.isByzantine || actor.isCrashed);
+  const rowCount = box.height > measureCardHeight(1) ? 1 : 0;
+  const height = measureCardHeight(rowCount);
+  if (actor.isClient || height > box.height)
+    return [lifeline, drawText(actor.name, { x: box.x, y }, { align: 'start', isBold: true })];
+  const card = { x: box.x, y: y - height / 2, width: captionWidth, height };
+  return [lifeline, ...drawCard(actor, card, { rowCount, lines: listLines(actor) })];
 }
 
 function drawColumn(column: Phase, lanes: ReadonlyMap<string, number>, box: Box): readonly Shape[] {

@@ -12,8 +12,8 @@ function send(from: string, to: string, label: string, fate: Arrow['fate'] = 'de
 }
 
 function listLabels(rows: Sequence['rows']): readonly string[] {
-  return drawFigure([sequence({ actors, rows, rowCount: 2, captionLines: 0 })], minCanvases.tall).flatMap(
-    (shape) => (shape.type === 'text' ? shape.text : []),
+  return drawFigure([sequence({ actors, rows, rowCount: 2, cardRows: 0 })], minCanvases.tall).flatMap(
+    (shape) => (shape.type === 'text' && !shape.isEnclosed ? shape.text : []),
   );
 }
 

@@ -1,18 +1,11 @@
 import type { Panel } from '../figure.js';
 import { type Box, drawBox, drawText, getCentre, lineHeight, type Shape } from '../shapes.js';
 import { figureText } from '../text.js';
-import { type Actor, crownHeight, drawActor, listCaptionLines } from './actor.js';
+import { type Actor, listLines } from './actor.js';
 import type { Arrow } from './arrow.js';
-import { drawDetail, measureDetail } from './details.js';
+import { drawCard, drawClient, measureCardHeight, measureClient } from './card.js';
 import { drawLifeline, type LocalEvent } from './lanes.js';
-import {
-  drawRow,
-  drawSideBySide,
-  getDepartureY,
-  type Label,
-  type Lanes,
-  measureRow,
-} from './sequence-row.js';
+import { drawRow, getDepartureY, type Lanes, measureRow } from './sequence-row.js';
 
 /** Marks where the message with this id was sent, if its arrow is in a later row. The arrow then slants. */
 type Departure = { readonly departureOf: string };
@@ -32,22 +25,20 @@ export type Sequence = {
    * Eight fit the projector. A row with many overlapping messages counts as two or three.
    */
   readonly rowCount?: number;
-  /** The number of caption lines to reserve, including the name. */
-  readonly captionLines?: number;
+  /** The number of rows in each node's card. It shows the first of the node's lines. */
+  readonly cardRows?: 0 | 1;
   /** The width to reserve on the left for the labels of bands. */
   readonly gutterWidth?: number;
   /** A bold line above the rows. It replaces the note about omitted rows. */
   readonly title?: string | undefined;
 };
 
-const radius = 10;
-const captionTop = crownHeight + 2 * radius + 3;
+const maxCardWidth = 160;
+const cardGap = 4;
 const rowHeights = { min: 25, max: 44 };
 const maxLaneWidth = 210;
-/** The space beside an outer lane, as a fraction of the distance between two nodes. */
-const margin = 0.36;
-/** The space around a client's lane, relative to a node's. */
-const clientScale = 0.7;
+/** The width of a client's lane, relative to a node's. */
+const clientScale = 0.68;
 /** How far the text on an arrow extends below its row. */
 const overhang = 2;
 
@@ -57,15 +48,9 @@ export function markDepartures(arrows: readonly Pick<Arrow, 'id'>[]): Row {
 }
 
 /** Returns a sequence diagram: a vertical line for each actor, and the labelled messages in order. */
-export function sequence({
-  actors,
-  rows,
-  rowCount,
-  captionLines = 2,
-  gutterWidth = 0,
-  title,
-}: Sequence): Panel {
-  const headerHeight = captionTop + captionLines * lineHeight;
+export function sequence({ actors, rows, rowCount, cardRows = 1, gutterWidth = 0, title }: Sequence): Panel {
+  const clients = actors.flatMap((actor) => (actor.isClient ? measureClient(actor, []).height : []));
+  const headerHeight = Math.max(measureCardHeight(cardRows), ...clients) + 3;
   const draw = (bounds: Box): readonly Shape[] => {
     const box = { ...bounds, x: bounds.x + gutterWidth, width: bounds.width - gutterWidth };
     const lanes = placeLanes(actors, box);
@@ -105,7 +90,7 @@ export function sequence({
       ...[...lanes.values()].map((x) =>
         drawLifeline({ x, y: getY(first) + 2 }, { x, y: getY(first + capacity) }),
       ),
-      ...drawHeader(actors, captionLines, lanes, bounds),
+      ...drawHeader(actors, cardRows, lanes, bounds),
       ...(note === undefined
         ? []
         : [drawText(note, notePlace, title ? { isBold: true } : { tone: 'muted' })]),
@@ -147,32 +132,30 @@ function stackRows(rows: Sequence['rows'], lanes: Lanes) {
 }
 
 function placeLanes(actors: readonly Actor[], box: Box): Lanes {
-  const getScale = (i: number): number => (actors[i]?.isClient && actors.length > 3 ? clientScale : 1);
   let total = 0;
-  const offsets = actors.map(({ id }, i) => {
-    total += i === 0 ? margin * getScale(i) : Math.min(getScale(i - 1), getScale(i));
-    return [id, total] as const;
+  const offsets = actors.map(({ id, isClient }) => {
+    const width = isClient ? clientScale : 1;
+    total += width;
+    return [id, total - width / 2] as const;
   });
-  total += margin * getScale(actors.length - 1);
   const unit = Math.min(maxLaneWidth, box.width / total);
   return new Map(offsets.map(([id, offset]) => [id, getCentre(box).x + (offset - total / 2) * unit]));
 }
 
-function drawHeader(actors: readonly Actor[], lineCount: number, lanes: Lanes, box: Box): readonly Shape[] {
-  const getX = ({ id }: Actor): number => lanes.get(id) ?? 0;
-  const listCaptions = (line: number) =>
-    actors.flatMap((actor): readonly Label[] => {
-      const detail = listCaptionLines(actor)[line];
-      if (detail === undefined) return [];
-      const y = box.y + captionTop + (line + 0.5) * lineHeight;
-      const draw: Label['draw'] = (x, text) =>
-        drawDetail({ ...detail, text }, { x: x - measureDetail({ ...detail, text }) / 2, y });
-      return [{ x: getX(actor), text: detail.text, width: measureDetail(detail), draw }];
-    });
-  return [
-    ...actors.flatMap((actor) =>
-      drawActor(actor, { x: getX(actor), y: box.y + crownHeight + radius + 1 }, radius),
-    ),
-    ...Array.from({ length: lineCount }, (_, line) => drawSideBySide(listCaptions(line), box)).flat(),
-  ];
+function drawHeader(actors: readonly Actor[], rowCount: number, lanes: Lanes, box: Box): readonly Shape[] {
+  const [first = 0, second = Number.POSITIVE_INFINITY] = actors.flatMap(({ id, isClient }) =>
+    isClient ? [] : (lanes.get(id) ?? []),
+  );
+  const width = Math.min(maxCardWidth, second - first - cardGap);
+  return actors.flatMap((actor) => {
+    const card = {
+      x: (lanes.get(actor.id) ?? 0) - width / 2,
+      y: box.y + 1,
+      width,
+      height: measureCardHeight(rowCount),
+    };
+    if (actor.isClient) return drawClient(actor, card, listLines(actor));
+    const others = actors.flatMap((other) => (other === actor ? [] : other.name));
+    return drawCard({ ...actor, value: undefined }, card, { lines: listLines(actor), rowCount }, others);
+  });
 }

@@ -1,8 +1,9 @@
 import type { Panel } from '../figure.js';
 import {
   type Box,
+  centreBox,
   clamp,
-  drawCircle,
+  drawBox,
   drawLine,
   drawPath,
   drawText,
@@ -14,8 +15,9 @@ import {
   type Tone,
 } from '../shapes.js';
 import { figureText } from '../text.js';
-import { type Actor, drawActor } from './actor.js';
+import type { Actor } from './actor.js';
 import { type Arrow, drawArrow } from './arrow.js';
+import { drawMark } from './card.js';
 
 export type TreeNode = Actor & {
   /** The round in which the message arrived, 0 at the root. Nodes without one are drawn below the tree. */
@@ -74,10 +76,11 @@ function drawTree(spec: Tree, box: Box): readonly Shape[] {
     const spot = spots.get(node.id);
     if (spot === undefined) return [];
     const { x, y, radius } = spot;
+    const box = centreBox(spot, { width: 2 * radius, height: 1.6 * radius });
     const tone = node.round === undefined && node.parent === undefined ? undefined : spec.tone;
     return [
-      ...drawActor({ ...node, tone }, spot, radius),
-      ...(isOver && tone === undefined ? [drawCircle(spot, radius, 'thick', 'fault')] : []),
+      ...drawMark({ ...node, tone }, box),
+      ...(isOver && tone === undefined ? [drawBox(box, 'thick', 'fault', 2)] : []),
       ...(spot.showsName ? [drawText(node.name, { x, y: y + radius + lineHeight / 2 + 1 })] : []),
     ];
   };

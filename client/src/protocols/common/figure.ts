@@ -2,7 +2,6 @@ import { getOwn } from '@quorate/protocols/core';
 import { slowMotionTransitMs } from '@quorate/runtime';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import type { LogSource } from '../../figure/parts/cluster-logs.js';
-import { type Detail, voteCount } from '../../figure/parts/details.js';
 import type { LogCell } from '../../figure/parts/logs.js';
 import { getValueTone } from '../../figure/value-tone.js';
 import type { DrawnRun, MessageDescription, NodeDescription, ReportedNode } from '../protocol-figure.js';
@@ -15,18 +14,6 @@ export const unknownValue = '⋯';
 export function describeRole({ observation }: ReportedNode, { text }: DrawnRun): NodeDescription {
   const { role, epoch } = observation;
   return { role: getOwn(text.roles, role) ?? role, epoch: text.wording.epochLabel(epoch) };
-}
-
-/** Returns a count such as "2 votes, needs 3", with a dot for each member of the quorum. */
-export function countTowardsQuorum(
-  what: keyof typeof labelsText.value.counts,
-  count: number,
-  needed: number,
-): Detail {
-  const shown = Math.min(count, needed);
-  const { counts, needs } = labelsText.value;
-  const tally = counts[what](shown);
-  return voteCount(shown, needed, needed, shown < needed ? needs(tally, needed) : tally);
 }
 
 /** Returns the number of positive responses that a node has collected, or undefined if it collects none. */

@@ -101,16 +101,6 @@ export const figureLabels: typeof labelsText.value = {
   chosen: (slot) => `하트비트, #${slot} 선택됨`,
   duplicate: '중복',
   bogus: '제안된 적 없음',
-  counts: {
-    votes: (count) => `득표 ${count}`,
-    copies: (count) => `복제 ${count}`,
-    promises: (count) => `약속 ${count}`,
-    accepts: (count) => `수락 ${count}`,
-    acks: (count) => `ACK ${count}`,
-    prepares: (count) => `PREPARE ${count}`,
-    commits: (count) => `COMMIT ${count}`,
-  },
-  needs: (tally, quorum) => `${tally}, 필요 ${quorum}`,
   headings: {
     index: '인덱스',
     slot: '슬롯',

@@ -104,17 +104,6 @@ export const labelsText = defineText('figureLabels', {
   chosen: (slot: number) => `heartbeat, #${slot} chosen`,
   duplicate: 'duplicate',
   bogus: 'not proposed',
-  /** The counts towards a quorum. */
-  counts: {
-    votes: (count: number) => `${count} ${pluralize(count, 'vote', 'votes')}`,
-    copies: (count: number) => `${count} ${pluralize(count, 'copy', 'copies')}`,
-    promises: (count: number) => `${count} ${pluralize(count, 'promise', 'promises')}`,
-    accepts: (count: number) => `${count} ${pluralize(count, 'accept', 'accepts')}`,
-    acks: (count: number) => `${count} ${pluralize(count, 'ACK', 'ACKs')}`,
-    prepares: (count: number) => `${count} ${pluralize(count, 'PREPARE', 'PREPAREs')}`,
-    commits: (count: number) => `${count} ${pluralize(count, 'COMMIT', 'COMMITs')}`,
-  },
-  needs: (tally: string, quorum: number) => `${tally}, needs ${quorum}`,
   headings: {
     index: 'index',
     slot: 'slot',

@@ -1,7 +1,7 @@
 import type { Detail } from '../../figure/parts/details.js';
+import { countTowardsQuorum } from '../../figure/parts/details.js';
 import { findLatestLedEpoch } from '../../room/observation/index.js';
 import {
-  countTowardsQuorum,
   countVotes,
   describeBackground,
   describeHeartbeat,

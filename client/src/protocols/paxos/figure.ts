@@ -1,13 +1,8 @@
 import { findSentContent } from '../../cluster/state/view-state/log-entries.js';
 import type { Detail } from '../../figure/parts/details.js';
+import { countTowardsQuorum } from '../../figure/parts/details.js';
 import type { LogCell } from '../../figure/parts/logs.js';
-import {
-  countTowardsQuorum,
-  countVotes,
-  createValueCell,
-  describeBackground,
-  describeRole,
-} from '../common/figure.js';
+import { countVotes, createValueCell, describeBackground, describeRole } from '../common/figure.js';
 import { labelsText } from '../common/text.js';
 import type { DrawnRun, ProtocolFigure, ReportedNode } from '../protocol-figure.js';
 import { getPaxosNodeState } from './ballots.js';

@@ -3,10 +3,10 @@ import { findDivergentNodes } from '../../cluster/state/view-state/digests.js';
 import type { TrackedMessage, ViewState } from '../../cluster/state/view-state/state.js';
 import { countMissingEvents } from '../../cluster/state/view-state/trace-counts.js';
 import type { Detail } from '../../figure/parts/details.js';
+import { countTowardsQuorum } from '../../figure/parts/details.js';
 import type { LogCell } from '../../figure/parts/logs.js';
 import { figureText } from '../../figure/text.js';
 import {
-  countTowardsQuorum,
   countVotes,
   createValueCell,
   describeBackground,

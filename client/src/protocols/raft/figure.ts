@@ -1,5 +1,5 @@
+import { countTowardsQuorum } from '../../figure/parts/details.js';
 import {
-  countTowardsQuorum,
   describeBackground,
   describeHeartbeat,
   describeRole,

@@ -1,6 +1,7 @@
 import { type Epoch, getOwn, type Index, type Observation } from '@quorate/protocols/core';
 import { getStoreContents } from '../../cluster/state/narration/current-state.js';
 import type { Panel } from '../../figure/figure.js';
+import { countTowardsQuorum } from '../../figure/parts/details.js';
 import {
   type Box,
   drawBox,
@@ -12,7 +13,6 @@ import {
 } from '../../figure/shapes.js';
 import { getValueTone } from '../../figure/value-tone.js';
 import {
-  countTowardsQuorum,
   countVotes,
   describeBackground,
   describeHeartbeat,

@@ -5,13 +5,16 @@ import type { Places } from '../../figure/figure.js';
 import { foldConfigurations, type LogSource } from '../../figure/parts/cluster-logs.js';
 import type { SelectHandler } from '../../figure/ShapeView.js';
 import { figureText } from '../../figure/text.js';
+import { useMediaQuery } from '../../ui/hooks/media-queries.js';
 import { redact } from '../../ui/redaction/redact.js';
+import { useStores } from '../stores/index.js';
 import { byzantineStateText, pictureText } from '../text.js';
 import { Motion } from './Motion.js';
+import { listTabButtons } from './tab-buttons.js';
 import { type Picture, usePicture } from './use-picture.js';
 import './picture.css';
 
-const preferredSize = { width: 400, height: 350 };
+const preferredSize = { width: 440, height: 290 };
 /** Number of each log's newest entries that a screen reader gets. */
 const maxSpokenEntries = 12;
 
@@ -21,7 +24,12 @@ export const NodePlaces = createContext<Places | undefined>(undefined);
 /** Draws the nodes and the messages between them. */
 export function NodesPicture({ onSelect }: { readonly onSelect?: SelectHandler | undefined }) {
   const picture = usePicture();
-  const { panel, validForMs } = picture.drawNodes(useContext(NodePlaces));
+  const stores = useStores();
+  // A finger could crash a friend's node by accident, so it opens the node's menu instead.
+  const hasButtons = !useMediaQuery('(pointer: coarse)') && onSelect !== undefined && !picture.isStarting;
+  const { panel, validForMs } = picture.drawNodes(useContext(NodePlaces), (member) =>
+    hasButtons ? listTabButtons(stores, member) : [],
+  );
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   useLayoutEffect(() => {
     if (!Number.isFinite(validForMs)) return undefined;
@@ -35,7 +43,7 @@ export function NodesPicture({ onSelect }: { readonly onSelect?: SelectHandler |
         label={pictureText.value.nodes}
         preferredSize={preferredSize}
         onSelect={picture.isStarting ? undefined : onSelect}
-        renderMotion={(shapes, scale) => <Motion {...{ shapes, scale }} />}
+        renderMotion={(shapes, scale) => <Motion {...{ shapes, scale, onSelect }} />}
       />
       {!picture.isStarting && <ClusterTable picture={picture} />}
     </section>

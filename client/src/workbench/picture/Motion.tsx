@@ -1,6 +1,14 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { getToneColour } from '../../figure/ShapeView.js';
-import { clamp, type Interval, interpolate, type MovingShape, type Shape } from '../../figure/shapes.js';
+import { getToneFill, type SelectHandler } from '../../figure/ShapeView.js';
+import {
+  clamp,
+  fontSize,
+  getDirection,
+  type Interval,
+  interpolate,
+  type MovingShape,
+  type Shape,
+} from '../../figure/shapes.js';
 import { reducedMotion } from '../../ui/hooks/media-queries.js';
 import { useViewStore } from '../stores/index.js';
 import './picture.css';
@@ -13,78 +21,98 @@ type ShapeProps<Kind> = {
   readonly clock: Clock;
 };
 
-/** Real time between two positions, in ms. A ring moves several times more slowly than a message. */
+/** Real time between two positions, in ms. A timer's bar moves several times more slowly than a message. */
 const stepsMs = { message: 1_000 / 30, timer: 1_000 / 15 };
-/** Above this speed, a message arrives within a few frames, and a timer's ring would only flicker. */
+/** Above this speed, a message arrives within a few frames, and a timer's bar would only flicker. */
 const maxAnimatedSpeed = 1 / 4;
-/** Above this speed, the dots of routine traffic would only distract. A heartbeat keeps its arrow. */
-const maxFaintSpeed = 1 / 40;
 /** Maximum number of faint dots. Each moving element is a compositor layer. */
 const maxFaintDots = 40;
+/** How far a message's tail extends behind it, in figure units. */
+const tailLength = 16;
+
+type Props = {
+  readonly shapes: readonly Shape[];
+  /** CSS pixels per figure unit. */
+  readonly scale: number;
+  readonly onSelect?: SelectHandler | undefined;
+};
 
 /**
- * Shows the messages in flight and the timers' rings. The browser's compositor moves them, so they cost the page no
- * frames and stay smooth while it is busy. `scale` is in CSS pixels per figure unit.
+ * Shows the messages in flight and the timers' bars. The browser's compositor moves them, so they cost the page no
+ * frames and stay smooth while it is busy.
  */
-export function Motion({ shapes, scale }: { readonly shapes: readonly Shape[]; readonly scale: number }) {
+export function Motion({ shapes, scale, onSelect }: Props) {
   const viewStore = useViewStore();
   const { paused, speed } = viewStore.panels.value.clock;
   const isFrozen = paused || viewStore.past.shown.value !== null;
   const clock = { nowMs: viewStore.displayedClusterMs(), speed: isFrozen || reducedMotion.value ? 0 : speed };
   const isShown = (shape: MovingShape): boolean =>
     shape.during.untilMs > clock.nowMs &&
-    speed <= (isFaint(shape) ? maxFaintSpeed : maxAnimatedSpeed) &&
+    speed <= maxAnimatedSpeed &&
     (shape.kind === 'timer' || !reducedMotion.value);
   const all = shapes.filter((shape) => shape.type === 'moving').filter((shape) => isFrozen || isShown(shape));
-  const shown = [...all.filter((shape) => !isFaint(shape)), ...all.filter(isFaint).slice(0, maxFaintDots)];
+  const messages = all.filter((shape) => shape.kind === 'message');
+  const dots = [
+    ...messages.filter(({ isFaint, label }) => !isFaint && !label),
+    ...messages.filter(({ isFaint, label }) => isFaint && !label).slice(0, maxFaintDots),
+  ];
+  const renderMessage = (shape: (typeof messages)[number]) => (
+    <Message key={shape.key} {...{ shape, scale, clock, onSelect }} />
+  );
+  const style = { '--unit': `${scale}px`, fontSize: `${fontSize * scale}px` };
+  // A dot passes behind the cards, whereas a label and a bar must be in front of the lines and the cards.
   return (
-    <div class="motion">
-      {shown.map((shape) =>
-        shape.kind === 'timer' ? (
-          <Ring key={shape.key} {...{ shape, scale, clock }} />
-        ) : (
-          <Dot key={shape.key} {...{ shape, scale, clock }} />
-        ),
+    <>
+      <div class="motion" style={style}>
+        {dots.map(renderMessage)}
+      </div>
+      <div class="motion in-front" style={style}>
+        {all.map((shape) => shape.kind === 'timer' && <Bar key={shape.key} {...{ shape, scale, clock }} />)}
+        {messages.filter(({ label }) => label).map(renderMessage)}
+      </div>
+    </>
+  );
+}
+
+function Message({ shape, scale, clock, onSelect }: ShapeProps<'message'> & Pick<Props, 'onSelect'>) {
+  const { from, to, tone, during, isFaint, label } = shape;
+  const ref = useTransform(during, clock, stepsMs.message, (fraction) => {
+    const { x, y } = interpolate(from, to, fraction);
+    return `translate(${x * scale}px, ${y * scale}px)`;
+  });
+  const { x, y } = getDirection(from, to);
+  const { width = 0, height = 0 } = label?.size ?? {};
+  const edge = label ? Math.min(width / 2 / Math.abs(x), height / 2 / Math.abs(y)) : 4;
+  const { fill, text } = getToneFill(tone === 'muted' && !isFaint ? 'plain' : tone);
+  const style = {
+    '--fill': fill,
+    color: text,
+    '--angle': `${Math.atan2(-y, -x)}rad`,
+    '--tail': edge + tailLength,
+  };
+  const message = label?.message;
+  return (
+    <div ref={ref} class="motion-message" data-faint={isFaint} style={style} aria-hidden="true">
+      {label ? (
+        <span
+          class="motion-label"
+          onPointerDown={({ currentTarget }) =>
+            message && onSelect?.({ message }, currentTarget.getBoundingClientRect())
+          }
+        >
+          {label.text}
+        </span>
+      ) : (
+        <span class="motion-dot" />
       )}
     </div>
   );
 }
 
-function isFaint(shape: MovingShape): boolean {
-  return shape.kind === 'message' && shape.isFaint;
-}
-
-function Dot({ shape: { from, to, tone, during, isFaint }, scale, clock }: ShapeProps<'message'>) {
-  const ref = useTransform(during, clock, stepsMs.message, (fraction) => {
-    const { x, y } = interpolate(from, to, fraction);
-    return `translate(${x * scale}px, ${y * scale}px)`;
-  });
-  const style = { color: getToneColour(tone), '--size': `${(isFaint ? 2.5 : 5) * scale}px` };
-  return <div ref={ref} class="motion-dot" style={style} />;
-}
-
-/** A ring is two semicircles, each of which turns out of its half. The compositor cannot shorten an arc. */
-function Ring({ shape: { centre, radius, during }, scale, clock }: ShapeProps<'timer'>) {
-  const halfMs = (during.fromMs + during.untilMs) / 2;
-  const turn = (fraction: number): string => `rotate(${-180 * fraction}deg)`;
-  const left = useTransform({ ...during, untilMs: halfMs }, clock, stepsMs.timer, turn);
-  const right = useTransform({ ...during, fromMs: halfMs }, clock, stepsMs.timer, turn);
-  const style = {
-    left: `${centre.x * scale}px`,
-    top: `${centre.y * scale}px`,
-    '--size': `${Math.round((radius + 1) * scale)}px`,
-    '--stroke': `${2.5 * scale}px`,
-  };
-  return (
-    <div class="motion-ring" style={style}>
-      <div>
-        <div ref={left} />
-      </div>
-      <div>
-        <div ref={right} />
-      </div>
-    </div>
-  );
+function Bar({ shape: { from, width, during }, scale, clock }: ShapeProps<'timer'>) {
+  const ref = useTransform(during, clock, stepsMs.timer, (fraction) => `scaleX(${1 - fraction})`);
+  const style = { left: `${from.x * scale}px`, top: `${from.y * scale}px`, width: `${width * scale}px` };
+  return <div ref={ref} class="motion-bar" style={style} />;
 }
 
 /**

@@ -2,7 +2,7 @@ import { getOwn } from '@quorate/protocols/core';
 import { isNodeUp } from '../../api/availability.js';
 import { isNodeIsolated, isNodeShownAsRunning, type Member } from '../../cluster/state/membership/member.js';
 import type { ClusterActor } from '../../figure/parts/cluster.js';
-import type { Detail } from '../../figure/parts/details.js';
+import { type Detail, describeCrash } from '../../figure/parts/details.js';
 import type { LinkEnds } from '../../figure/shapes.js';
 import { getValueTone } from '../../figure/value-tone.js';
 import type {
@@ -57,9 +57,14 @@ export function toActor(member: Member, source: PictureSource): ClusterActor {
       status: describeFault(member, source),
     };
   if (look === 'silent' || look === 'crashed' || look === 'left' || look === 'stopped') {
-    const isCrashed = look === 'crashed';
-    const role: Detail = { text: nodeStateText.value[look], tone: isCrashed ? 'fault' : 'muted' };
-    return { ...actor, isCrashed, isSilent: !isCrashed, role };
+    const text = nodeStateText.value;
+    if (look !== 'crashed') return { ...actor, isSilent: true, role: { text: text[look] } };
+    const isClosed = member.tab?.presence === 'crashed' && !member.tab.vanished;
+    return {
+      ...actor,
+      isCrashed: true,
+      role: describeCrash(isClosed ? text.closed : text.crashed),
+    };
   }
   if (own === undefined) return { ...actor, status: describeFault(member, source) };
   if (look === 'unknown') return { ...actor, isSilent: true, role: { text: pictureText.value.reconnecting } };
@@ -74,10 +79,7 @@ export function toActor(member: Member, source: PictureSource): ClusterActor {
     // A count or a lease explains what the node does next, so it precedes a fault.
     status: own.status?.isBold
       ? own.status
-      : (describeFault(member, source) ??
-        describeMembership(member) ??
-        own.status ??
-        describeSpare(member, source)),
+      : (describeFault(member, source) ?? describeMembership(member) ?? own.status),
   };
 }
 
@@ -116,13 +118,6 @@ function describeFault(member: Member, source: PictureSource): Detail | undefine
     ),
   ];
   return labels.length === 0 ? undefined : { text: [...new Set(labels)].join(', '), tone: 'fault' };
-}
-
-function describeSpare({ tab }: Member, { members }: PictureSource): Detail | undefined {
-  if (!tab?.holder) return undefined;
-  const { spare, heldBy, ownTab } = pictureText.value;
-  const holder = members.find(({ id }) => id === tab.holder);
-  return { text: tab.hasOwnTab ? ownTab : holder ? heldBy(holder.name) : spare, tone: 'muted' };
 }
 
 function describeMembership({ membershipRole }: Member): Detail | undefined {

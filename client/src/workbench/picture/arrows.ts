@@ -58,11 +58,17 @@ export function toArrow(tracked: TrackedMessage, source: PictureSource): Message
 }
 
 /**
- * Returns the messages to draw between these actors: at most one arrow for each link and direction, and a dot for
- * the other messages in flight. An arrow stays until `lingerMs` of cluster time after it was sent, so that it can
- * be read. `untilMs` is when the first such arrow is due to disappear.
+ * Returns the messages to draw between these actors. If `isAnimated`, a message travels by itself unless an arrow
+ * explains more: a broadcast's path, a lie, a loss or a held message. Otherwise each link and direction has at most
+ * one arrow, which stays until `lingerMs` of cluster time after its message was sent, so that it can be read.
+ * `untilMs` is when the first such arrow is due to disappear.
  */
-export function listArrows(source: PictureSource, actors: readonly string[], lingerMs: number) {
+export function listArrows(
+  source: PictureSource,
+  actors: readonly string[],
+  lingerMs: number,
+  isAnimated: boolean,
+) {
   const { state, clusterMs, figure } = source;
   const convert = (messages: Iterable<TrackedMessage>) =>
     [...messages]
@@ -99,21 +105,35 @@ export function listArrows(source: PictureSource, actors: readonly string[], lin
   const held = convert(state.held.values())
     .filter(({ from }) => !isCrashed(from))
     .map(({ tracked: _, ...arrow }) => markIfNotSentYet({ ...arrow, fate: 'held' }));
+  const needsArrow = ({ fate, tone }: Arrow): boolean => !isAnimated || fate === 'lost' || tone === 'fault';
   const notable = [
     ...convert(figure.listTrail?.(source) ?? []),
     ...held.filter(({ isFaint }) => !isFaint),
-    ...keepLatestWave([...ended, ...flying], source).toSorted((a, b) => rank(a) - rank(b)),
+    ...keepLatestWave([...ended, ...flying], source)
+      .filter(needsArrow)
+      .toSorted((a, b) => rank(a) - rank(b)),
   ];
-  const shown = keepOnePerLink(notable.length > 0 ? notable : listHeartbeats([...ended, ...flying], source));
-  // Routine traffic without an arrow would be unexplained dots. Single steps need them, because each delivers one.
-  const hasDot = (arrow: MessageArrow): boolean =>
-    !arrow.isFaint || state.clock.paused || (arrow.isHeartbeat && notable.length === 0);
-  const dots = flying
-    .filter((arrow) => hasDot(arrow) && !shown.includes(arrow))
-    .map((arrow) => ({ ...arrow, isFaint: true }));
+  const shown = keepOnePerLink(
+    notable.length > 0 || isAnimated ? notable : listHeartbeats([...ended, ...flying], source),
+  );
+  // Background traffic would be unexplained dots. Single steps need them, because each delivers one.
+  const travels = (arrow: MessageArrow): boolean =>
+    arrow.isFaint ? state.clock.paused || (isAnimated && arrow.isHeartbeat && arrow.fate !== 'lost') : true;
+  const { committed, uncommitted } = state.narration;
+  const hasLabel = ({ isFaint }: Arrow): boolean =>
+    isAnimated && (!isFaint || committed.size + uncommitted.size === 0);
+  const travellers = flying
+    .filter((arrow) => travels(arrow) && !shown.includes(arrow))
+    .map(
+      (arrow): Arrow => ({
+        ...arrow,
+        isFaint: arrow.isFaint || !isAnimated,
+        travelsAs: hasLabel(arrow) ? 'label' : 'dot',
+      }),
+    );
   const expiring = ended.filter(({ id }) => shown.some((arrow) => arrow.id === id));
   return {
-    arrows: [...omitRepeatedLosses(shown, source), ...dots],
+    arrows: [...omitRepeatedLosses(shown, source), ...travellers],
     untilMs: Math.min(...expiring.map(getExpiry)),
   };
 }

@@ -36,6 +36,7 @@ export function listLinks(source: PictureSource, actors: readonly string[]) {
   );
   const faulty = affected.filter((_, i) => i % Math.ceil(affected.length / maxFaultyLinks) === 0);
   const usual = listPairs(members)
+    .filter((ends) => ends.every(({ look }) => look !== 'crashed'))
     .filter(([a, b]) => isMesh || areNeighbours(a, b, source))
     .filter(([a, b]) => !source.isStarting || getLinkState(a.tab, b.tab) !== 'none')
     .map(([a, b]): LinkEnds => [a.id, b.id]);

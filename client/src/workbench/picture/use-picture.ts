@@ -7,8 +7,10 @@ import { getProtocolKind } from '../../cluster/cluster.js';
 import type { Member } from '../../cluster/state/membership/member.js';
 import { emptyViewState, type TrackedMessage } from '../../cluster/state/view-state/state.js';
 import type { Panel, Places } from '../../figure/figure.js';
+import type { TabButton } from '../../figure/parts/actor.js';
 import { type ClusterActor, cluster as clusterPanel } from '../../figure/parts/cluster.js';
 import { clusterLogs, type LogSource, markConflicts } from '../../figure/parts/cluster-logs.js';
+import { reducedMotion } from '../../ui/hooks/media-queries.js';
 import { getClusterMembers } from '../members.js';
 import { getDisplayedRun, getRunProtocol } from '../run-protocol.js';
 import { findAgreementViolation } from '../safety/displayed-safety.js';
@@ -20,6 +22,8 @@ import { listLinks } from './links.js';
 
 /** Minimum real time for which a message is drawn, in ms. */
 const minDisplayMs = 1_300;
+/** Minimum real time in which a travelling label can be read, in ms. A faster message is an arrow. */
+const minTravelMs = 500;
 
 /** The log of a node that has not reported, which must not look empty. */
 const unknownLog: LogSource = { length: 0, getCell: () => ({ text: '?', tone: 'muted', isUnknown: true }) };
@@ -89,17 +93,22 @@ export function getPicture(stores: Stores, starting?: readonly Member[]) {
     rows,
     toArrow: (message: TrackedMessage) => toArrow(message, { ...source, findPendingValue: () => undefined }),
     /** Returns the nodes and messages, and the real time in ms after which they change without any event. */
-    drawNodes(places?: Places) {
+    drawNodes(places?: Places, listButtons?: (member: Member) => readonly TabButton[]) {
       const ids = actors.map(({ id }) => id);
       const { arrows, untilMs } = listArrows(
         source,
         ids,
         isLive ? minDisplayMs * state.clock.speed : 1.3 * slowMotionTransitMs,
+        isLive && !reducedMotion.value && slowMotionTransitMs / state.clock.speed >= minTravelMs,
       );
       const { links, oneWay } = listLinks(source, ids);
+      const drawn = actors.map((actor, i) => ({
+        ...actor,
+        buttons: members[i] && listButtons?.(members[i]),
+      }));
       return {
         arrows,
-        panel: clusterPanel({ actors, places, arrows: [...oneWay, ...arrows], links }),
+        panel: clusterPanel({ actors: drawn, places, arrows: [...oneWay, ...arrows], links }),
         validForMs: isLive ? (untilMs - source.clusterMs) / state.clock.speed : Number.POSITIVE_INFINITY,
       };
     },
@@ -116,7 +125,7 @@ export function getPicture(stores: Stores, starting?: readonly Member[]) {
   };
 }
 
-/** Puts a node's last entry in its disc if that entry conflicts. A disc would otherwise skip a no-op. */
+/** Puts a node's last entry in its card if that entry conflicts. A card would otherwise skip a no-op. */
 function showConflict(actor: ClusterActor, { length, getCell }: LogSource = emptyLog): ClusterActor {
   const { isConflicting, value, tone } = getCell(Math.max(1, length));
   return isConflicting ? { ...actor, value, tone, isTentative: false } : actor;

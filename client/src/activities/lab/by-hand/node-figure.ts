@@ -5,7 +5,6 @@ import { cluster } from '../../../figure/parts/cluster.js';
 import { type LogCell, logs } from '../../../figure/parts/logs.js';
 import { network } from '../../../figure/parts/network.js';
 import { truncate } from '../../../figure/shapes.js';
-import { figureText } from '../../../figure/text.js';
 import { findValueTone } from '../../../figure/value-tone.js';
 
 /** What a node knows about itself. */
@@ -20,8 +19,6 @@ export type NodeState = Pick<Actor, 'value' | 'isTentative' | 'isLeader' | 'isCr
 
 export type NamedNode = NodeState & Pick<Actor, 'id' | 'name'>;
 
-const maxNameWidth = 80;
-
 /** Draws one node with its messages. Of the other nodes, it shows only the names. */
 export function drawOwnNode(
   own: NamedNode,
@@ -32,30 +29,24 @@ export function drawOwnNode(
   const actors = [
     ...others.map(({ id, name }, i) => ({
       id,
-      name: truncate(name, maxNameWidth),
+      name,
       x: 0.12 + (0.76 * i) / Math.max(1, others.length - 1),
-      y: 0.19,
-      side: 'above' as const,
+      y: 0,
     })),
     {
       ...own,
       tone: findValueTone(own.value),
       isSelf: true,
-      caption: [
-        {
-          text: `${truncate(own.name, maxNameWidth)} · ${figureText.value.you}`,
-          tone: 'plain' as const,
-          isBold: true,
-          isBadge: true,
-        },
-        ...[own.role, own.status].flatMap((text) => (text ? { text } : [])),
-      ],
-      x: 0.38,
-      y: 0.87,
-      side: 'right' as const,
+      details: [own.role, own.status],
+      x: 0.5,
+      y: 1,
+      card: { width: 180, rowCount: 3 },
     },
   ];
-  return addLogs(network({ actors, arrows, minSize: { width: 340, height: 250 } }), [own]);
+  return addLogs(
+    network({ actors, arrows, card: { width: 84, rowCount: 0 }, minSize: { width: 340, height: 250 } }),
+    [own],
+  );
 }
 
 export function drawAllNodes(nodes: readonly NamedNode[], arrows: readonly Arrow[] = []): Figure {

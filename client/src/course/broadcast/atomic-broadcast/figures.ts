@@ -38,7 +38,7 @@ export function drawFifo(run: TracedRun): Figure {
         { at: receiver, text: labels.delivers(getLabel(each.sequence)), tone: getValueTone(each.preview) },
       ]),
   ];
-  return [sequence({ actors: [run.node(sender), run.node(receiver)], rows, rowCount: 6, captionLines: 1 })];
+  return [sequence({ actors: [run.node(sender), run.node(receiver)], rows, rowCount: 6, cardRows: 0 })];
 }
 
 /** Draws each replica's value, the messages, and the order of each replica's deliveries. */

@@ -27,10 +27,16 @@ export function drawDetector(run: TracedRun, timeoutMs: number): Figure {
   const actors = [
     ...watched.map((node, i) => ({
       ...run.node(node),
-      ...({ x: 0.14 + 0.36 * i, y: 0.28, side: 'above' } as const),
+      ...({ x: 0.16 + 0.34 * i, y: 0.1 } as const),
       details: [run.isUp(node) && labels.running],
     })),
-    { ...run.node(observer), x: 0.5, y: 0.87, side: 'right', details: [labels.detector] } as const,
+    {
+      ...run.node(observer),
+      x: 0.5,
+      y: 0.9,
+      card: { width: 132, rowCount: 1 },
+      details: [labels.detector],
+    } as const,
   ];
   const arrows = keepLatest(heartbeats.filter(({ kind, from }) => kind === 'Ping' && run.isUp(from))).map(
     (heartbeat) => {
@@ -51,7 +57,7 @@ export function drawDetector(run: TracedRun, timeoutMs: number): Figure {
     marks: [{ from: lastMs, to: lastMs + timeoutMs, tone: 'muted', label: labels.timeout(timeoutMs) }],
   });
   return [
-    network({ actors, arrows, radius: 18, minSize: { width: 270, height: 200 } }),
+    network({ actors, arrows, card: { width: 84, rowCount: 1 }, minSize: { width: 270, height: 200 } }),
     { ...timeline, minSize: { width: 290, height: 160 } },
   ];
 }

@@ -49,7 +49,7 @@ export function drawHistory(run: TracedRun): Figure {
       actors: run.voters.map((node) => run.node(node)),
       rows,
       rowCount: rows.length,
-      captionLines: 1,
+      cardRows: 0,
     }),
   ];
 }

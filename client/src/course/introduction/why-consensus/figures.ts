@@ -2,7 +2,7 @@ import { majority, type NodeId } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
 import type { Actor } from '../../../figure/parts/actor.js';
 import type { Arrow } from '../../../figure/parts/arrow.js';
-import { voteCount } from '../../../figure/parts/details.js';
+import { countTowardsQuorum } from '../../../figure/parts/details.js';
 import { type LogCell, logs } from '../../../figure/parts/logs.js';
 import { type Network, network } from '../../../figure/parts/network.js';
 import { keepFirst, keepLatest } from '../../../figure/traced-messages.js';
@@ -15,11 +15,11 @@ import { text } from './text.js';
 export const writeCount = 3;
 
 const places = {
-  clientA: { x: 0.12, y: 0.16, side: 'above' },
-  clientB: { x: 0.88, y: 0.16, side: 'above' },
-  left: { x: 0.12, y: 0.76 },
-  right: { x: 0.88, y: 0.76 },
-  middle: { x: 0.5, y: 0.46, side: 'above' },
+  clientA: { x: 0.08, y: 0.06 },
+  clientB: { x: 0.92, y: 0.06 },
+  left: { x: 0.12, y: 0.94 },
+  right: { x: 0.88, y: 0.94 },
+  middle: { x: 0.5, y: 0.42, card: { width: 120, rowCount: 2 } },
 } as const;
 
 /** Draws two clients that send their writes straight to two replicas. */
@@ -51,11 +51,12 @@ export function drawDirectWrites(run: TracedRun): Figure {
     ...describeReplica(run, node, listWrites(node)),
     details: [hasDiverged ? { text: labels.differs, tone: 'fault', isBold: true } : labels.replica],
   });
+  const card = { width: 104, rowCount: 2 };
   const actors = [
     { id: clientA, name: labels.client('A'), isClient: true, ...places.clientA },
     { id: clientB, name: labels.client('B'), isClient: true, ...places.clientB },
-    { ...describe(left), ...places.left },
-    { ...describe(right), ...places.right },
+    { ...describe(left), ...places.left, card },
+    { ...describe(right), ...places.right, card },
   ];
   const regions = hasDiverged ? [{ ids: replicas, label: '', tone: 'fault' as const }] : [];
   return drawPanels(run, { actors, arrows, regions }, replicas, listWrites);
@@ -103,8 +104,8 @@ export function drawLastWrite(run: TracedRun): Figure {
       ...replies.map((reply) => ({ ...reply, label: labels.reply })),
     ],
     [
-      voteCount(length - silent.length, length, majority(length)),
       ...silent.map((node) => ({ text: labels.noReply(run.nameOf(node)), isBold: true })),
+      countTowardsQuorum('copies', length - silent.length, majority(length)),
     ],
   );
 }
@@ -146,7 +147,7 @@ function drawPanels(
   const table = logs({ rows, columns: writeCount, heading: text.value.figure.order, legend: null });
   // The table reserves the third replica's row, so that the network does not move.
   return [
-    network({ ...spec, minSize: { width: 324, height: 270 } }),
+    network({ ...spec, card: { width: 104, rowCount: 1 }, minSize: { width: 324, height: 270 } }),
     { ...table, minSize: { ...table.minSize, height: 84 } },
   ];
 }

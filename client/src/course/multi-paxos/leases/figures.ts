@@ -34,12 +34,12 @@ export function drawLease(run: TracedRun): Figure {
     {
       ...describeNode(run, leader, describeLeaseClock(run).slice(0, isAnswerHidden ? 1 : 2)),
       x: 0.22,
-      y: 0.18,
+      y: 0.1,
     },
-    { ...describeNode(run, successor, describeGrantClock(run)), x: 0.72, y: 0.18 },
-    { ...describeNode(run, third), x: 0.92, y: 0.18 },
-    { ...run.client(leader, labels.reader), x: 0.22, y: 0.86 },
-    { ...run.client(successor, labels.writer), x: 0.72, y: 0.86 },
+    { ...describeNode(run, successor, describeGrantClock(run)), x: 0.78, y: 0.9 },
+    { ...describeNode(run, third), x: 1, y: 0.1, card: { width: 64, rowCount: 1 } },
+    { ...run.client(leader, labels.reader), x: 0.22, y: 0.92 },
+    { ...run.client(successor, labels.writer), x: 0.66, y: 0.1 },
   ];
   const arrows = isPartitioned
     ? [...describeWrite(run), ...describeRead(run)]
@@ -51,8 +51,9 @@ export function drawLease(run: TracedRun): Figure {
     network({
       actors,
       arrows,
+      card: { width: 174, rowCount: 3 },
       isNumbered: true,
-      partitionAt: isPartitioned ? 0.48 : undefined,
+      partitionAt: isPartitioned ? 0.5 : undefined,
       minSize: { width: 360, height: 260 },
     }),
     drawTimeAxis(run),

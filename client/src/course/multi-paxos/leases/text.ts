@@ -31,7 +31,7 @@ export const text = defineText('leasesLesson', {
     readsAlone: 'answers reads alone',
     refusesOthers: 'refuses other leaders',
     expired: (name: string) => `${name} expired`,
-    elapsed: (name: string, ms: number, totalMs: number) => `${name} ${ms}/${totalMs} ms used`,
+    elapsed: (name: string, ms: number, totalMs: number) => `${name}: ${ms} of ${totalMs} ms`,
     lease: (name: string, slowPercent: number) =>
       `${name}’s lease${slowPercent > 0 ? `, clock ${slowPercent}% slow` : ''}`,
     leads: (name: string) => `${name} as leader`,

@@ -50,7 +50,7 @@ function drawSequence(run: TracedRun, getRows: (round: Round) => readonly Row[])
     actors: [run.client(''), ...nodes],
     rows,
     rowCount: 8,
-    captionLines: 1,
+    cardRows: 0,
     gutterWidth: 46,
   });
 }

@@ -58,11 +58,17 @@ function drawCluster(run: TracedRun, messages: readonly TracedMessage[]): Figure
   const proposer = describeProposer(run, first);
   const details = [...(proposer.details ?? []), describeAdoption(run, messages)];
   const actors = [
-    { ...describeProposer(run, second), x: 0.08, y: 0.13, side: 'right' as const },
-    { ...proposer, details, x: 0.6, y: 0.13, side: 'right' as const },
+    { ...describeProposer(run, second), x: 0.16, y: 0.1 },
+    { ...proposer, details, x: 0.64, y: 0.1 },
     ...placeAcceptors(run, [later, unknown, earlier]),
   ];
-  return [network({ actors, arrows: messages.map((message) => describeMessage(run, message)) })];
+  return [
+    network({
+      actors,
+      card: { width: 132, rowCount: 2 },
+      arrows: messages.map((message) => describeMessage(run, message)),
+    }),
+  ];
 }
 
 /** Returns why a proposer has sent another one's value, if these messages show that it has. */

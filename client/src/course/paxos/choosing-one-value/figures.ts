@@ -1,9 +1,8 @@
 import { majority } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
 import { markIfNotSentYet } from '../../../figure/parts/arrow.js';
-import { voteCount } from '../../../figure/parts/details.js';
+import { countTowardsQuorum } from '../../../figure/parts/details.js';
 import { network } from '../../../figure/parts/network.js';
-import { figureText } from '../../../figure/text.js';
 import type { TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findValueTone, getValueTone } from '../../../figure/value-tone.js';
@@ -40,7 +39,7 @@ function drawRoles(run: TracedRun, messages: readonly TracedMessage[]): Figure {
     return (
       length > 0 &&
       messages.some((each) => each.kind === kind) &&
-      voteCount(length, acceptorCount, majority(acceptorCount))
+      countTowardsQuorum(kind === 'Promise' ? 'promises' : 'accepts', length, majority(acceptorCount))
     );
   };
   const lacksPromise = (node: string): boolean =>
@@ -53,38 +52,34 @@ function drawRoles(run: TracedRun, messages: readonly TracedMessage[]): Figure {
     {
       ...proposing,
       details: [...(proposing.details ?? []), countVotes('Promise', proposer)],
-      x: 0.37,
+      x: 0.25,
       y: 0.11,
-      side: 'left' as const,
     },
     {
       ...run.node(learner),
       value: learned,
       tone: findValueTone(learned),
       details: [text.learner, countVotes('Accepted', learner)],
-      x: 0.63,
+      x: 0.75,
       y: 0.11,
-      side: 'right' as const,
     },
-    ...placeAcceptors(run, acceptors).map((acceptor, i) => ({
+    ...placeAcceptors(run, acceptors).map((acceptor) => ({
       ...acceptor,
-      y: 0.6,
-      // The label of the other two's majority goes below the middle one.
-      details:
-        i === 1 && acceptor.isCrashed
-          ? []
-          : [
-              lacksPromise(acceptor.id) &&
-                (acceptor.value === undefined ? text.noPromise : text.noHigherPromise),
-              ...(acceptor.details ?? []),
-              isPromising(acceptor.id) && text.refusesLower,
-            ],
+      y: 0.7,
+      details: acceptor.isCrashed
+        ? []
+        : [
+            lacksPromise(acceptor.id) &&
+              (acceptor.value === undefined ? text.noPromise : text.noHigherPromise),
+            ...(acceptor.details ?? []),
+            isPromising(acceptor.id) && text.refusesLower,
+          ],
     })),
   ];
   const ids = run.notes('accepted').map(({ node }) => node);
   const regions = listChosenValues(run.events).map((value) => ({
     ids,
-    label: `${figureText.value.count(new Set(ids).size, acceptorCount)}: ${text.chosen(value)}`,
+    label: `${countTowardsQuorum('accepts', new Set(ids).size, majority(acceptorCount)).text}: ${text.chosen(value)}`,
     tone: getValueTone(value),
     isLabelBelow: true,
   }));
@@ -92,5 +87,5 @@ function drawRoles(run: TracedRun, messages: readonly TracedMessage[]): Figure {
     const arrow = describeMessage(run, message);
     return message.kind === 'Accept' ? markIfNotSentYet(arrow) : arrow;
   });
-  return [network({ actors, regions, arrows })];
+  return [network({ actors, card: { width: 156, rowCount: 2 }, regions, arrows })];
 }

@@ -28,9 +28,9 @@ testLesson('a value is chosen by different majorities in the two phases', choosi
   expect(nodesThat('accepted', 'chosen')).toEqual(new Set([both, late]));
   expect(nodesThat('promised', 'chosen')).not.toContain(late);
   expect(nodesThat('chosen', 'chosen')).toEqual(new Set());
-  expect(at('promise').labels).toContain('2 of 3');
+  expect(at('promise').labels).toContain('2 promises');
   expect(at('chosen').labels).toEqual(
-    expect.arrayContaining(['2 of 3: pizza is chosen', 'no higher promise']),
+    expect.arrayContaining(['2 accepts: pizza is chosen', 'no higher', 'promise']),
   );
 
   for (const learner of [proposer, idle, both, late])

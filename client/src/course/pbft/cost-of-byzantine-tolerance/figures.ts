@@ -23,7 +23,7 @@ export function drawRaftCost(run: TracedRun): Figure {
   const describe = (title: string, kind: string) =>
     withCount({
       title,
-      width: 106,
+      width: 104,
       arrows: listSent(run, kind, concernsFirstCommand).map((message) => ({
         ...message,
         tone: getValueTone('pizza'),
@@ -39,7 +39,7 @@ export function drawRaftCost(run: TracedRun): Figure {
         })),
       ],
       columns: [
-        { title: request, width: 52, arrows: exchange.slice(0, 1) },
+        { title: request, width: 50, arrows: exchange.slice(0, 1) },
         describe('AppendEntries', 'AppendEntries'),
         describe(figure.acknowledge, 'AppendEntriesResponse'),
         { title: reply, width: 36, arrows: exchange.slice(1) },
@@ -75,13 +75,12 @@ export function drawRaftAttack(run: TracedRun): Figure {
       details: [`Raft ${text.value.figure.leader}`],
       x: 0.5,
       y: 0.15,
-      side: 'right' as const,
     },
     ...followers.map((id, i) => ({
       ...run.node(id),
       details: [run.observe(id)?.appliedIndex === 2 && text.value.figure.unchecked],
       x: 0.15 + 0.35 * i,
-      y: 0.76,
+      y: 0.9,
     })),
   ];
   const request = run
@@ -96,7 +95,7 @@ export function drawRaftAttack(run: TracedRun): Figure {
     };
   });
   return [
-    network({ actors, arrows: [...request, ...appends], radius: 16 }),
+    network({ actors, arrows: [...request, ...appends], card: { width: 108, rowCount: 1 } }),
     logs({ rows, columns: 2, legend: null }),
   ];
 }

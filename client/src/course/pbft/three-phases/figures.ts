@@ -84,8 +84,7 @@ export function drawReplies(run: TracedRun): Figure {
       ...run.client(run.voters.at(-1) ?? ''),
       details: [{ text: count, isBold: true, tone: 'plain' as const }, text.value.figure.oneIsCorrect],
       x: 0.5,
-      y: 0.28,
-      side: 'above' as const,
+      y: 0.14,
     },
     ...run.voters.map((id, i) => {
       const slot = progress.find(({ at, phase }) => at === id && phase === 'executed');
@@ -94,10 +93,16 @@ export function drawReplies(run: TracedRun): Figure {
         value: slot?.text,
         tone: slot?.tone,
         details: [slot && pbftFigureText.value.executed],
-        x: 0.11 + 0.26 * i,
-        y: 0.75,
+        x: 0.125 + 0.25 * i,
+        y: 0.84,
       };
     }),
   ];
-  return [network({ actors, arrows: arrows.map((arrow) => ({ ...arrow, label: title })) })];
+  return [
+    network({
+      actors,
+      card: { width: 84, rowCount: 2 },
+      arrows: arrows.map((arrow) => ({ ...arrow, label: title })),
+    }),
+  ];
 }

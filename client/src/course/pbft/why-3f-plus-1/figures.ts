@@ -3,6 +3,7 @@ import type { Figure } from '../../../figure/figure.js';
 import { type OverlapSet, overlap } from '../../../figure/parts/overlap.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { getValueTone } from '../../../figure/value-tone.js';
+import { pbftFigureText } from '../../text.js';
 import { listPhaseMessages, listProgress } from '../figure-parts.js';
 import { text } from './text.js';
 
@@ -49,7 +50,12 @@ export function drawVotes(run: TracedRun): Figure {
   const executed = progress.filter(({ phase }) => phase === 'executed');
   const actors = run.voters.map((id) => {
     const slot = executed.find(({ at }) => at === id);
-    return { ...run.node(id), tone: slot?.tone, details: [slot && figure.executed(slot.text)] };
+    return {
+      ...run.node(id),
+      value: slot?.text,
+      tone: slot?.tone,
+      details: [slot && pbftFigureText.value.executed],
+    };
   });
   const isViolated = new Set(executed.map(({ digest }) => digest)).size > 1;
   const size = figure.quorumOf(quorum, run.voters.length);

@@ -16,8 +16,9 @@ testLesson('two colluders violate agreement among four replicas', whyThreeFPlusO
     expect.arrayContaining([
       'Votes for pizza as #1: 3 ✓',
       'Votes for tea as #1: 3 ✓',
-      'executed pizza',
-      'executed tea',
+      'executed',
+      'pizza',
+      'tea',
     ]),
   );
 });

@@ -15,7 +15,6 @@ export const whyThreeFPlusOneLesson: typeof text.value = {
     inBoth: '교집합',
     votedTwice: '양쪽에 모두 투표',
     tally: (command, votes, isQuorum) => `#1 ${command}: ${votes}표 ${isQuorum ? '✓' : '(정족수 미달)'}`,
-    executed: (command) => `${command} 실행`,
     violated: '일치성 위반',
     correct: '정상',
   },

@@ -23,7 +23,6 @@ export const text = defineText('whyThreeFPlusOneLesson', {
     votedTwice: 'voted for both',
     tally: (command: string, votes: number, isQuorum: boolean) =>
       `Votes for ${command} as #1: ${votes} ${isQuorum ? '✓' : '(too few)'}`,
-    executed: (command: string) => `executed ${command}`,
     violated: 'agreement violated',
     correct: 'correct',
   },

@@ -14,7 +14,7 @@ import {
   markEntries,
 } from '../figure-parts.js';
 
-const clientPlace = { x: 0.92, y: 0.18, side: 'above' } as const;
+const clientPlace = { x: 0.92, y: 0.18 } as const;
 
 export function drawReplication(run: TracedRun): Figure {
   const [leader = ''] = run.voters;
@@ -44,7 +44,7 @@ export function drawRepair(run: TracedRun): Figure {
 function drawCluster(run: TracedRun, arrows: readonly Arrow[], compared: readonly string[] = []): Figure {
   const [leader = '', successor = '', behind = ''] = run.voters;
   const actors = [
-    { ...describeNode(run, leader), ...triangle.top, side: 'left' as const },
+    { ...describeNode(run, leader), ...triangle.top },
     { ...describeNode(run, successor), ...triangle.left },
     { ...describeNode(run, behind), ...triangle.right },
     ...(arrows.some(({ from }) => from === clientId) ? [{ ...describeClient(), ...clientPlace }] : []),

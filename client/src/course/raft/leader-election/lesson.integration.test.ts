@@ -49,11 +49,11 @@ testExperiment(leaderElection, ({ value, result, run }) => {
       ? roles.map(() => 'candidate')
       : ['follower', 'follower', 'leader'].slice(-roles.length),
   );
-  // The running nodes support one node, so the figure has one colour.
+  // The running nodes support one node, so the figure has one colour, unless a lone leader has nothing to show.
   const colours = drawFigure(drawNextElection(run), minCanvases.tall).flatMap((shape) =>
-    shape.type === 'path' && typeof shape.tone === 'number' ? shape.tone : [],
+    'tone' in shape && typeof shape.tone === 'number' ? shape.tone : [],
   );
-  expect(new Set(colours).size).toBe(Math.min(1, roles.length));
+  expect(new Set(colours).size).toBe(result.outcome === 'alone' ? 0 : Math.min(1, roles.length));
   expect(run.messages('RequestVote').some(({ epoch }) => epoch > 1)).toBe(
     hasNode(value, 0) && roles.length > 0,
   );

@@ -20,7 +20,7 @@ import {
 import { labels } from './text.js';
 
 const places = [triangle.top, triangle.left, triangle.right];
-const clientPlace = { x: 0.08, y: 0.18, side: 'above' } as const;
+const clientPlace = { x: 0.08, y: 0.18 } as const;
 /** The index at which the first two leaders append different entries. */
 const conflictIndex = 2;
 
@@ -116,7 +116,11 @@ function describeState(run: TracedRun, node: NodeId): Actor {
     ),
   );
   const text = labels.value.state([...executed.values()].join(', '));
-  return { ...describeNode(run, node), details: [{ text, tone: hasDiverged ? 'fault' : 'plain' }] };
+  return {
+    ...describeNode(run, node),
+    value: undefined,
+    details: [{ text, tone: hasDiverged ? 'fault' : 'plain' }],
+  };
 }
 
 function listCommands(run: TracedRun, node: NodeId): readonly string[] {

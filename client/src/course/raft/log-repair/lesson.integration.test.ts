@@ -41,7 +41,7 @@ testExperiment(logRepair, ({ value, result, run, labels }) => {
 
   // The second node has crashed, so its cell is not filled.
   const areFilled = drawFigure(drawDivergence(run), minCanvases.tall).flatMap((shape) =>
-    shape.type === 'text' && shape.text === 't1 pizza' ? shape.tone === 'inverse' : [],
+    shape.type === 'text' && shape.text === 't1 pizza' ? shape.on !== undefined : [],
   );
   expect(areFilled).toEqual([true, false, true]);
 });

@@ -2,7 +2,7 @@ import { majority, type NodeId } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
 import type { Actor } from '../../../figure/parts/actor.js';
 import type { Arrow } from '../../../figure/parts/arrow.js';
-import { disk, voteCount } from '../../../figure/parts/details.js';
+import { countTowardsQuorum, disk } from '../../../figure/parts/details.js';
 import { logs } from '../../../figure/parts/logs.js';
 import { network } from '../../../figure/parts/network.js';
 import { keepFirst, keepLatest } from '../../../figure/traced-messages.js';
@@ -90,18 +90,17 @@ function describeStorage(run: TracedRun, id: NodeId): Actor {
   const copies =
     1 + run.voters.filter((other) => (state?.progress?.[other]?.match ?? 0) >= entryIndex).length;
   const { length } = run.voters;
-  const count =
-    node.isLeader && state?.epoch === 1 && voteCount(copies, length, majority(length), labels.copies(copies));
+  const count = node.isLeader && state?.epoch === 1 && countTowardsQuorum('copies', copies, majority(length));
   return { ...node, details: [...(node.details ?? []), disk(labels.onDisk(command)), count] };
 }
 
 function drawCluster(run: TracedRun, arrows: readonly Arrow[], clientNode = run.voters[0] ?? ''): Figure {
   const [leader = '', follower = '', lagging = ''] = run.voters;
   const actors = [
-    { ...run.client(clientNode), x: 0.09, y: 0.16 },
-    { ...describeStorage(run, leader), x: 0.59, y: 0.16, side: 'right' as const },
-    { ...describeStorage(run, follower), x: 0.2, y: 0.69 },
-    { ...describeStorage(run, lagging), x: 0.85, y: 0.69 },
+    { ...run.client(clientNode), x: 0.07, y: 0.16 },
+    { ...describeStorage(run, leader), x: 0.66, y: 0.16 },
+    { ...describeStorage(run, follower), x: 0.16, y: 0.9 },
+    { ...describeStorage(run, lagging), x: 0.85, y: 0.9 },
   ];
   const lastReceiver = arrows.findLast(({ to, fate }) => fate === 'delivered' && run.voters.includes(to))?.to;
   const rows = describeLogs(run).map((row, i) => ({
@@ -112,7 +111,13 @@ function drawCluster(run: TracedRun, arrows: readonly Arrow[], clientNode = run.
     })),
   }));
   return [
-    network({ actors, arrows, isNumbered: true, minSize: { width: 324, height: 265 } }),
+    network({
+      actors,
+      arrows,
+      isNumbered: true,
+      card: { width: 124, rowCount: 3 },
+      minSize: { width: 324, height: 265 },
+    }),
     logs({ rows, columns: 3 }),
   ];
 }

@@ -16,14 +16,7 @@ testLesson('the leader is the first to apply an entry, once a majority stores it
   expect(applying('predict')).toEqual([]);
   expect(applying('applied')).toEqual([leader]);
   expect(at('applied').labels).toEqual(
-    expect.arrayContaining([
-      '1. write tea',
-      '2. AppendEntries',
-      '3. stored',
-      '4. OK',
-      'tea on disk',
-      '2 confirmed',
-    ]),
+    expect.arrayContaining(['1. write tea', '2. AppendEntries', '3. stored', '4. OK', 'tea on disk', '2/2']),
   );
   expect(applying('notified')).toEqual([leader, follower]);
   expect(applying('conclusion')).toEqual(voters);

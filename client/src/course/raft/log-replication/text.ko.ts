@@ -25,7 +25,6 @@ export const logReplicationLesson: typeof text.value = {
     write: (value) => `${value} 쓰기`,
     stored: '저장함',
     onDisk: (value) => `디스크: ${value}`,
-    copies: (count) => `${count}개 확인`,
     commitIndex: (index) => `커밋 인덱스 ${index}`,
   },
 };

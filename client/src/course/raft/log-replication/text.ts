@@ -31,7 +31,6 @@ export const text = defineText('logReplicationLesson', {
     write: (value: string) => `write ${value}`,
     stored: 'stored',
     onDisk: (value: string) => `${value} on disk`,
-    copies: (count: number) => `${count} confirmed`,
     commitIndex: (index: number) => `commit index ${index}`,
   },
 });

@@ -100,8 +100,9 @@ function drawCluster(run: TracedRun, bands: readonly QuorumBand[], regions: Netw
   const isPartitioned = run.isCut(leader, rival);
   const actors = nodes.map((node, i) => ({
     ...describeNode(run, node),
+    ...(regions.length === 0 && { value: undefined }),
     x: (i + 0.5) / oldVoterCount,
-    y: 0.63,
+    y: 0.72,
     details: [regions.length === 0 && describeMembership(node, run.observe(node))],
   }));
   const arrows = (isPartitioned ? [leader, rival] : [])
@@ -109,15 +110,15 @@ function drawCluster(run: TracedRun, bands: readonly QuorumBand[], regions: Netw
     .filter(({ label }) => !isConfiguration(label))
     .map((arrow) => ({ ...arrow, from: run.client(arrow.to).id }));
   const clients = [
-    { ...run.client(leader), x: 0.26, y: 0.17, side: 'left' } as const,
-    { ...run.client(rival), x: 0.68, y: 0.17, side: 'right' } as const,
+    { ...run.client(leader), x: 0.26, y: 0.1 } as const,
+    { ...run.client(rival), x: 0.68, y: 0.1 } as const,
   ].filter(({ id }) => arrows.some(({ from }) => from === id));
   const cluster = network({
     actors: [...actors, ...clients],
     arrows,
     regions,
     partitionAt: isPartitioned ? leftCount / oldVoterCount : undefined,
-    radius: 14,
+    card: { width: 63.5, rowCount: 1 },
     minSize: { width: 320, height: 160 },
   });
   const rows = flagConflicts([leader, rival].map((node) => describeLog(run, node)));

@@ -30,7 +30,7 @@ export function drawRepair(run: TracedRun): Figure {
   const [oldLeader = '', newLeader = ''] = run.voters;
   const appends = describeAppends(run, newLeader)
     .filter(({ to }) => to === oldLeader)
-    .map((append) => ({ ...append, label: `${append.label}, ${text.value.figure.newerTerm}` }));
+    .map((append) => ({ ...append, label: `${append.label}\n${text.value.figure.newerTerm}` }));
   const request = run.messages('ClientRequests').find(({ to }) => to === oldLeader);
   const label = text.value.figure.unanswered(run.getCommand(1, 1) ?? '');
   return drawPartition(run, [
@@ -87,7 +87,7 @@ function summariseWrite(run: TracedRun, node: NodeId, command: string): readonly
 
 function drawPartition(run: TracedRun, arrows: readonly Arrow[]): Figure {
   const [oldLeader = '', newLeader = ''] = run.voters;
-  return drawCluster(run, { arrows, partitionAt: 0.34, isHealed: !run.isCut(oldLeader, newLeader) });
+  return drawCluster(run, { arrows, partitionAt: 0.36, isHealed: !run.isCut(oldLeader, newLeader) });
 }
 
 function drawCluster(
@@ -101,15 +101,16 @@ function drawCluster(
     // There is no space for a candidate's vote count.
     const side = run.voters.filter((other) => !run.isCut(id, other)).length;
     const isSplit = node.isLeader && side < run.voters.length;
-    const name = isSplit ? text.value.figure.reaches(node.name, side, run.voters.length) : node.name;
-    return { ...node, name, details: node.details?.slice(0, 1) ?? [] };
+    const reach = isSplit && text.value.figure.reaches(side, run.voters.length);
+    // The logs show the values.
+    return { ...node, value: undefined, details: [node.details?.[0], reach] };
   };
   const actors = [
-    { ...describe(first), x: 0.14, y: 0.18 },
-    { ...describe(second), x: 0.86, y: 0.18 },
-    { ...describe(third), x: 0.5, y: 0.72 },
-    { ...run.client(first, client('A')), x: 0.14, y: 0.83 },
-    { ...run.client(second, client('B')), x: 0.86, y: 0.83 },
+    { ...describe(first), x: 0.14, y: 0.1 },
+    { ...describe(second), x: 0.86, y: 0.1 },
+    { ...describe(third), x: 0.55, y: 0.92, card: { width: 120, rowCount: 1 } },
+    { ...run.client(first, client('A')), x: 0.16, y: 0.92 },
+    { ...run.client(second, client('B')), x: 0.88, y: 0.92 },
   ];
   return [
     network({ actors, ...links, minSize: { width: 366, height: 224 } }),

@@ -20,7 +20,7 @@ export const networkPartitionLesson: typeof text.value = {
     client: (letter) => `클라이언트 ${letter}`,
     newerTerm: '더 높은 임기',
     retry: (command) => `${command} 재시도`,
-    reaches: (name, count, total) => `${name} (${total}곳 중 ${count})`,
+    reaches: (count, total) => `${total}곳 중 ${count}곳 연결`,
     unanswered: (command) => `${command}, OK 없음`,
   },
 };

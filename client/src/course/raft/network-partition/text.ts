@@ -23,7 +23,7 @@ export const text = defineText('networkPartitionLesson', {
     client: (letter: string) => `Client ${letter}`,
     newerTerm: 'higher term',
     retry: (command: string) => `retry ${command}`,
-    reaches: (name: string, count: number, total: number) => `${name} (${count} of ${total})`,
+    reaches: (count: number, total: number) => `reaches ${count} of ${total}`,
     unanswered: (command: string) => `${command}, no OK`,
   },
 });

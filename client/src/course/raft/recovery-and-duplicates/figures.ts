@@ -13,8 +13,11 @@ import { findValueTone } from '../../../figure/value-tone.js';
 import { clearCommitsIfCrashed, describeNode } from '../figure-parts.js';
 import { labels } from './text.js';
 
-const places = [triangle.top, { ...triangle.left, y: 0.56 }, { ...triangle.right, y: 0.56 }];
-const clientPlace = { x: 0.08, y: 0.18, side: 'above' } as const;
+const places = [{ ...triangle.top, x: 0.72 }, triangle.left, triangle.right].map((place) => ({
+  ...place,
+  card: { width: 146, rowCount: 2 },
+}));
+const clientPlace = { x: 0.05, y: 0.14 } as const;
 /** The log indexes of the client's second order and of its retry. */
 const [orderIndex, retryIndex] = [2, 3];
 
@@ -26,7 +29,7 @@ export function drawStorage(run: TracedRun): Figure {
     const node = run.voters[i] ?? '';
     const [isUp, { size }] = [run.isUp(node), run.getExecutedCommands(node)];
     const details = [disk(formatVote(run, node)), memory(isUp ? pizzas(size) : lost)];
-    return { ...describeNode(run, node), ...place, value: isUp ? `×${size}` : undefined, details };
+    return { ...describeNode(run, node), ...place, value: undefined, details };
   });
   const state = run.observe(leader);
   if (state?.role !== 'leader' || !run.isUp(leader)) return [network({ actors: nodes }), drawLogs(run)];

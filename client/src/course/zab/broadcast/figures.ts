@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { getPutCommandPath } from '../../../cluster/state/narration/command-entry.js';
 import type { Figure, Panel } from '../../../figure/figure.js';
-import { drawActor } from '../../../figure/parts/actor.js';
+import { drawCard } from '../../../figure/parts/card.js';
 import { disk } from '../../../figure/parts/details.js';
 import { network } from '../../../figure/parts/network.js';
 import type { Sequence } from '../../../figure/parts/sequence.js';
@@ -87,13 +87,13 @@ export function drawQuorum(run: TracedRun): Figure {
   const acks = listMessages('Ack');
   const details = [...listStored(leader), transactions.length > 0 && countAcks(run, acks)];
   const actors = [
-    { ...run.client(''), x: 0.08, y: 0.32 },
-    { ...describeNode(run, leader), details, x: 0.5, y: 0.32, side: 'above' as const },
+    { ...run.client(''), x: 0.06, y: 0.15 },
+    { ...describeNode(run, leader), details, x: 0.6, y: 0.15, card: { width: 156, rowCount: 2 } },
     ...followers.map((node, i) => ({
       ...describeNode(run, node),
       details: listStored(node),
       x: (i + 0.5) / followers.length,
-      y: 0.76,
+      y: 0.85,
     })),
   ];
   const arrows = [
@@ -103,7 +103,7 @@ export function drawQuorum(run: TracedRun): Figure {
       .filter(({ to }) => acks.every(({ from }) => from !== to))
       .map((proposal) => ({ ...proposal, label: 'PROPOSAL' })),
   ];
-  return [network({ actors, arrows, radius: 18 })];
+  return [network({ actors, arrows, card: { width: 84, rowCount: 1 } })];
 }
 
 function drawRows(run: TracedRun, rows: Sequence['rows']): Figure {
@@ -127,14 +127,16 @@ function znodeTrees(run: TracedRun, nodes: readonly NodeId[]): Panel {
   const drawTree = (node: NodeId, x: number, top: number): readonly Shape[] => {
     const applied = leaves.slice(0, run.observe(node)?.appliedIndex ?? 0);
     return [
-      ...drawActor(describeNode(run, node), { x, y: top + 25 }, 10),
-      drawText(run.nameOf(node), { x, y: top + 45 }, { isBold: true }),
-      drawBox({ x: x - 49, y: top + 60, width: 98, height: 40 + maxLeaves * leafHeight }, 'guide'),
-      drawText(`/${applied[0]?.parent ?? ''}`, { x: x - 41, y: top + 76 }, { align: 'start' }),
+      ...drawCard(
+        describeNode(run, node),
+        { x: x - 50, y: top + 8, width: 100, height: 62 + maxLeaves * leafHeight },
+        { rowCount: 1, lines: [] },
+      ),
+      drawText(`/${applied[0]?.parent ?? ''}`, { x: x - 41, y: top + 46 }, { align: 'start' }),
       ...applied.flatMap(({ name, command }, i) => {
-        const y = top + 114 + i * leafHeight;
+        const y = top + 84 + i * leafHeight;
         return [
-          drawPath(`M${x - 34} ${top + 87}V${y}h12`, 'line', 'muted'),
+          drawPath(`M${x - 34} ${top + 57}V${y}h12`, 'line', 'muted'),
           drawBox({ x: x - 22, y: y - 19, width: 64, height: 38 }, 'outline', findValueTone(command)),
           drawText(truncate(name, 60), { x: x + 10, y: y - 8 }),
           drawText(
@@ -148,5 +150,5 @@ function znodeTrees(run: TracedRun, nodes: readonly NodeId[]): Panel {
   };
   const draw = ({ x, y, width }: Box) =>
     nodes.flatMap((node, i) => drawTree(node, x + ((i + 0.5) * width) / nodes.length, y));
-  return { minSize: { width: 320, height: 269 }, draw };
+  return { minSize: { width: 320, height: 230 }, draw };
 }

@@ -20,7 +20,7 @@ testLesson('a ZAB leader pipelines proposals and commits them with a quorum', za
       'delayed',
       'tea, soup',
       'ACK soup',
-      '2 of 3',
+      '2 ACKs',
       'COMMIT soup',
       'OK',
     ]),
@@ -44,5 +44,5 @@ testExperiment(zabBroadcast, ({ value, result, run, labels }) => {
   expect(result).toMatchObject({ isCommitted, copies: 5 - value });
   expect(run.messages('ClientResponses').some(({ answer }) => answer === 'yes')).toBe(isCommitted);
   expect(labels.includes('OK')).toBe(isCommitted);
-  expect(labels).toContain(`${5 - value} of 5`);
+  expect(labels).toContain(['5 ACKs', '4 ACKs', '3 ACKs', '2 ACKs, needs 3', '1 ACK, needs 3'][value]);
 });

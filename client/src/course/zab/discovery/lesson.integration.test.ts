@@ -25,7 +25,7 @@ testLesson('nodes that have accepted a new epoch reject older ones', zabDiscover
     ).length;
   expect([countReceivers('predict'), countReceivers('rejected')]).toEqual([0, 2]);
   expect(at('rejected').labels).toEqual(
-    expect.arrayContaining(['NEWEPOCH 2', 'PROPOSAL (1, 2) tea', '1 < 2: reject', '1 of 3']),
+    expect.arrayContaining(['NEWEPOCH 2', 'PROPOSAL (1, 2) tea', '1 < 2: reject', '1 ACK, needs 2']),
   );
 
   const { observe, labels } = at('conclusion');

@@ -9,11 +9,11 @@ import {
 import type { EntryContent, TrackedMessage } from '../../../cluster/state/view-state/state.js';
 import type { LogSource } from '../../../figure/parts/cluster-logs.js';
 import type { Detail } from '../../../figure/parts/details.js';
+import { countTowardsQuorum } from '../../../figure/parts/details.js';
 import type { LogCell } from '../../../figure/parts/logs.js';
 import { figureText } from '../../../figure/text.js';
 import type { DrawnRun, MessageDescription, ReportedNode } from '../../protocol-figure.js';
 import {
-  countTowardsQuorum,
   createValueCell,
   describeBackground,
   findLatestValue,
