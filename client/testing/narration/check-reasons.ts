@@ -321,8 +321,11 @@ function listBallots(real: RealCluster, { id }: RealNode): readonly number[] {
   return real.listNotes('ballot-begun', id).map(({ data }) => Number(data['ballot']));
 }
 
+/** Returns the acceptances of a value. A Byzantine acceptor may claim any value. */
 function listAcceptances(real: RealCluster, value: string) {
-  return real.listNotes('accepted').filter(({ data }) => isShown(data['value'], value));
+  return real
+    .listNotes('accepted')
+    .filter(({ node, data }) => isShown(data['value'], value) || real.node(node).wasByzantine);
 }
 
 /** Returns the ballots in which a quorum has accepted a value. */

@@ -15,7 +15,7 @@ const keptTypes = new Set(['started', 'role', 'note', 'entryText', 'proposed', '
 /** How long the other pages may take to notice that a phone has been locked, unlocked or reopened. */
 export const noticeMs = 8_000;
 
-const denial = /\b(no|nothing|never|too many)\b/i;
+const denial = /\b(no(?! node to spare)|nothing|never|too many)\b/i;
 
 /** Records the real states of a simulated room's nodes, against which a page's late view of them is checked. */
 export class RoomTruth {

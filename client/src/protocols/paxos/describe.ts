@@ -37,7 +37,7 @@ export function describePaxos(given: NarratedRun, episode: Episode): Progress {
     return {
       stage: 'decided',
       text: outcome,
-      why: explainContest(run, chosen, acceptors) ?? text.chosenWhy(votes, voters.length),
+      why: explainContest(run, episode, chosen, acceptors) ?? text.chosenWhy(votes, voters.length),
     };
   }
   const blocked = describeMissingQuorum(run, episode, episode.ownCommand);
@@ -63,6 +63,7 @@ export function describePaxos(given: NarratedRun, episode: Episode): Progress {
 /** Says what became of the highest ballot of another proposer. Returns null if that is unknown, or there was none. */
 function explainContest(
   { state: { narration }, status, name }: NarratedRun,
+  { withholding }: Episode,
   chosen: ReportedPaxosValue,
   acceptors: readonly PaxosNodeState[],
 ): string | null {
@@ -74,6 +75,8 @@ function explainContest(
   const highest = Math.max(won, ...acceptors.map(({ promised }) => promised));
   const rival = findRival(highest);
   if (rival !== undefined) {
+    // A silent node's ballot was never sent.
+    if (withholding.includes(rival)) return null;
     const hasAdopted = narration.events.some(
       (each) =>
         each.kind === 'proposes' && each.epoch === highest && each.isBound && each.value === chosen.text,

@@ -4,6 +4,7 @@ import {
   hasLogEntry,
   isSameRequest,
   type SubmittedCommand,
+  summarizeCommand,
 } from '../../../cluster/state/narration/command-entry.js';
 import {
   findEpoch,
@@ -129,15 +130,28 @@ function findPending(
   );
 }
 
-/** Returns whether an entry may be a follower's copy that a Byzantine leader has altered. */
+/** Returns whether an entry may be a copy that a Byzantine leader has altered. A successor can inherit such a copy. */
 function mayBeAltered(
   { state, isKnownByzantine }: NarratedRun,
   entry: CommandLogEntry,
   leader: NodeId,
 ): boolean {
   const original = state.nodes.get(leader)?.entries?.get(`${entry.index}/${entry.epoch}`);
-  const isLeadersEntry = entry.epoch === findEpoch(state.narration, leader);
-  return isKnownByzantine(leader) && isLeadersEntry && original?.text !== entry.text;
+  if (isKnownByzantine(leader) && entry.epoch === findEpoch(state.narration, leader))
+    return original?.text !== entry.text;
+  if (![...state.nodes.keys()].some(isKnownByzantine)) return false;
+  const note = state.narration.notes.findLast(
+    ({ node, code }) => code === 'submitted' && node === entry.author,
+  );
+  const isSubmitted = summarizeCommand(String(note?.data['value'])) === entry.text;
+  return (
+    !isSubmitted &&
+    [...state.nodes.values()].some(({ entries }) =>
+      [...(entries?.values() ?? [])].some(
+        ({ request, text }) => request === `${entry.author} ${entry.request}` && text !== entry.text,
+      ),
+    )
+  );
 }
 
 function hasCommitted({ committed }: KnownNarration, command: SubmittedCommand): boolean {
