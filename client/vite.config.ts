@@ -2,8 +2,9 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { defaultClientConditions, defineConfig, type Plugin } from 'vite';
+import { defaultClientConditions, defineConfig, type Plugin, type UserConfig } from 'vite';
 import { prosePlugin } from './prose/compile.mjs';
+import { stillHome } from './vite.still-home.js';
 
 // The 'source' condition resolves @quorate/* to its TypeScript sources, so there is no stale
 // intermediate build.
@@ -16,10 +17,7 @@ const noDebug = path.join(import.meta.dirname, 'src/net/browser/no-debug.ts');
  * even if joining does not use it, provided that an index re-exports it, so the lookahead lists such modules.
  */
 const commonModules =
-  /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/\w+\/src\/(?:core|encoding|util|wire)\/(?!util\/random|messages|preview|suspicion|safety-rules|observation-helpers)|\/manifest\.ts$|client\/src\/(?:api\/(?:error|limits)|net\/framing\/send-queue|node\/keys\/keys|node\/disk\/(?:database|opfs-folder))\.ts$|\/(?:commands\/bounds|store\/command-text|node\/(?:limits|options)|breakpoint|trace\/(?:kinds|events)|evidence\/signed|statement|link-requests|group-disk|message-steps|faults\/(?:faults|strategies|byzantine|manual-play)|reply)\.ts$/;
-/** Modules of the first download that only the page needs, and that would otherwise each get a small chunk. */
-const pageModules =
-  /node_modules\/@?preact\/|client\/src\/(?:api\/(?:availability|groups|labs|seating)|room\/state\/document\/(?:document|breakpoints|lesson)|room\/(?:state\/done-callback|observation\/nodes\/run-status|members\/tabs\/signed-broadcast)|ui\/text\/language|net\/(?:types|mesh\/listeners|signaling\/signals))\.ts$/;
+  /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/\w+\/src\/(?:core|encoding|util|wire)\/(?!util\/random|messages|preview|suspicion|safety-rules|observation-helpers)|\/manifest\.ts$|client\/src\/(?:api\/(?:error|limits)|net\/framing\/send-queue|node\/keys\/keys|node\/disk\/(?:database|opfs-folder))\.ts$|\/(?:commands\/bounds|store\/command-text|node\/(?:limits|options)|breakpoint|trace\/(?:kinds|events|limits)|evidence\/signed|statement|link-requests|group-disk|message-steps|faults\/(?:faults|strategies|byzantine|manual-play)|reply)\.ts$/;
 
 /** Modules that connect to the signaling server. They must not import the other chunks. */
 const headStartModules =
@@ -27,9 +25,13 @@ const headStartModules =
 /** The lazily loaded modules that a tab needs for its first screen in a room. */
 const roomModules = /\/(?:worker\/main|browser-relay|run-screens)\.ts$/;
 
+const startScript = '<script id="start">';
+/** The entry's tag. The home page adds it after its first frame, so that it shows its cluster within 100 kB. */
+const entryTag = /<script type="module".*?<\/script>/;
+
 /**
  * Removes round trips from joining a room. The page runs the chunk `head-start` without waiting for the others, and
- * lists the files for `preloadRoom`, which would otherwise be discovered one import at a time.
+ * lists the files for `preloadRoom` and the home page, which would otherwise be discovered one import at a time.
  */
 const headStart: Plugin = {
   name: 'head-start',
@@ -38,7 +40,8 @@ const headStart: Plugin = {
     handler(html, { bundle = {} }) {
       const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
       const first = chunks.find(({ name }) => name === 'head-start');
-      if (first === undefined) return html;
+      // Only the home page's file has the script that requests the entry.
+      if (first === undefined || !html.includes(startScript)) return html;
       const listFiles = (id: string, modules: RegExp): string => {
         const needed = new Set(
           chunks.filter(({ moduleIds }) => moduleIds.some((each) => modules.test(each))),
@@ -64,17 +67,24 @@ const headStart: Plugin = {
         .flatMap(({ moduleIds }) =>
           moduleIds.flatMap((id) => /\/text\/(\w+)\/translations\.ts$/.exec(id)?.[1] ?? []),
         )
-        .map((code) =>
+        .flatMap((code) => [
+          listFiles(`joining-files-${code}`, new RegExp(`/text/${code}/joining-translations\\.ts$`)),
           listFiles(`translation-files-${code}`, new RegExp(`/text/${code}/translations\\.ts$`)),
-        );
-      const lists = listFiles('room-files', roomModules) + translations.join('');
+        ]);
+      const lists = [
+        listFiles('home-files', /\/LiveHome\.tsx$/),
+        listFiles('demo-files', /\/DemoPanel\.tsx$/),
+        listFiles('room-files', roomModules),
+        ...translations,
+      ].join('');
+      const [entry] = entryTag.exec(html) ?? [];
       return html
+        .replace(entryTag, '')
+        .replace(startScript, `<template id="entry-files">${entry}</template>$&`)
         .replace(
-          /<script type="module".*?<\/script>/,
-          // The entry is the largest file, so it goes first and gets the connection that is already open.
-          `$&<link rel="preload" as="fetch" crossorigin href="./config.json"><script type="module" async crossorigin src="./${first.fileName}"></script>`,
-        )
-        .replace('</head>', `${lists}$&`);
+          '</head>',
+          `<link rel="preload" as="fetch" crossorigin href="./config.json"><script type="module" async crossorigin src="./${first.fileName}"></script>${lists}$&`,
+        );
     },
   },
 };
@@ -172,6 +182,25 @@ function nodeWorkerPlugin(name: string, entry: string): Plugin {
   };
 }
 
+/** Fails the build if the node worker would load the page's entry, which happens if they share a module outside `common`. */
+const separateWorker: Plugin = {
+  name: 'separate-worker',
+  generateBundle(_options, bundle) {
+    const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
+    const loaded = new Set(chunks.filter(({ name }) => name === 'node-worker' || name === 'node-program'));
+    for (const { name, imports, dynamicImports } of loaded)
+      for (const chunk of chunks.filter(({ fileName }) =>
+        [...imports, ...dynamicImports].includes(fileName),
+      )) {
+        if (chunk.moduleIds.some((id) => id.endsWith('/app/main.tsx')))
+          this.error(
+            `The worker's chunk ${name} imports the page's entry. Add the module that they share to commonModules.`,
+          );
+        loaded.add(chunk);
+      }
+  },
+};
+
 /**
  * Removes QuickJS's own, unused reference to its WebAssembly file, which `browser/sandbox-engine.ts` loads. The
  * offline file would otherwise contain several copies.
@@ -246,6 +275,18 @@ function embedSolutions(): Plugin {
   };
 }
 
+// Older than the README's versions, so that these browsers lose only some styling.
+const target = ['chrome110', 'firefox115', 'safari16'];
+
+const compilation = {
+  resolve: {
+    conditions,
+    alias: { 'readable-stream': peerParts, buffer: peerParts, 'safe-buffer': peerParts, debug: noDebug },
+  },
+  define: { global: 'globalThis' },
+  oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
+} satisfies UserConfig;
+
 export default defineConfig({
   // Relative URLs let a copy of the client work in any directory of any web server.
   base: './',
@@ -254,22 +295,18 @@ export default defineConfig({
     completeLicenses,
     embedSolutions(),
     headStart,
+    stillHome({ ...compilation, plugins: [prosePlugin], build: { target } }),
     prosePlugin,
     nodeWorkerPlugin('node-worker', 'main.ts'),
     nodeWorkerPlugin('node-program', 'program.ts'),
+    separateWorker,
     singleWasmCopy,
     withoutUnusedCode,
   ],
-  resolve: {
-    conditions,
-    alias: { 'readable-stream': peerParts, buffer: peerParts, 'safe-buffer': peerParts, debug: noDebug },
-  },
-  define: { global: 'globalThis' },
-  oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
+  ...compilation,
   worker: { format: 'es', plugins: () => [singleWasmCopy] },
   build: {
-    // Older than the README's versions, so that these browsers lose only some styling.
-    target: ['chrome110', 'firefox115', 'safari16'],
+    target,
     outDir: 'dist',
     // The room's screens are one lazily loaded chunk, which saves round trips. A test limits the first download.
     chunkSizeWarningLimit: 1_000,
@@ -292,7 +329,8 @@ export default defineConfig({
           groups: [
             { name: 'head-start', tags: ['$initial'], test: headStartModules },
             { name: 'common', tags: ['$initial'], test: commonModules },
-            { name: 'page', tags: ['$initial'], test: pageModules },
+            // This takes all other imports of the entry, which would otherwise be split into many small chunks.
+            { name: 'index', tags: ['$initial'], test: /client\/index\.html$/ },
           ],
         },
       },

@@ -115,7 +115,7 @@ it('each Korean guide has the same sections, steps and table rows as its English
 
 it('every label that the guides quote in bold exists among the UI strings', () => {
   const screenText = all
-    .filter((file) => /^client\/src\/.*\btext(?:\.ko)?\.ts$/.test(file))
+    .filter((file) => /^client\/src\/.*\b(?:text|landing)(?:\.ko)?\.ts$/.test(file))
     .map(read)
     .join('');
   const labels = [...koreanGuides, ...englishGuides, 'docs/learning.md'].flatMap((file) =>

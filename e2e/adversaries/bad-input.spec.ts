@@ -19,6 +19,7 @@ import {
 test.describe('a page that has not joined a room', () => {
   test('rejects API calls with a `not-in-room` error', async ({ page, server }) => {
     await page.goto(server.url);
+    await page.waitForFunction(() => 'quorate' in window);
     const tab = new Tab(page);
     for (const call of [
       'nodeId()',
@@ -44,7 +45,7 @@ test.describe('a page that has not joined a room', () => {
       await expect(page.getByRole('alert'), search).toContainText(message);
       expect(await new Tab(page).errorCodeOf('quorate.room()')).toBe('not-in-room');
       await page.getByRole('link', { name: 'Home page' }).click();
-      await expect(page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
+      await expect(page.getByRole('form', { name: 'Join a room' })).toBeVisible();
     }
   });
 

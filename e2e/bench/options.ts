@@ -39,7 +39,7 @@ export type WifiOptions = Options<'wifi'> & {
   readonly baseline?: string;
 };
 
-const experimentParts = ['start', 'failover', 'byzantine', 'idle'] as const;
+const experimentParts = ['home', 'start', 'failover', 'byzantine', 'idle'] as const;
 const electingProtocols = ['raft', 'zab', 'multi-paxos'] as const;
 export type ExperimentOptions = Options<'experiments'> & {
   readonly only: readonly (typeof experimentParts)[number][];
@@ -122,7 +122,7 @@ export function addBenchCommands(program: Command, run: (options: BenchOptions) 
     .option('--baseline <dir>', 'another built checkout with which to compare the waits')
     .option('--save', 'save the results in docs/results.json', false)
     .option('--runs <n>', 'number of alternating runs', integerFrom(1, 100), 5);
-  add('experiments', 'Measures the waits of a free cluster at the default speed, and its CPU time when idle.')
+  add('experiments', 'Measures the waits of the home page and of a free cluster, and its CPU time when idle.')
     .addOption(
       new Option('--only <parts...>', 'what to measure').choices(experimentParts).default(experimentParts),
     )

@@ -130,7 +130,7 @@ test('a browser that blocks storage can join as a spectator, and explains what t
     await injectApiFailure(blocked, { call, mode: 'always' });
   const page = await blocked.newPage();
   await page.goto(server.url);
-  await expect(page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
+  await expect(page.getByRole('form', { name: 'Join a room' })).toBeVisible();
   await page.getByLabel('Room code or link').fill(await host.code());
   await page.locator('#join-name').fill('ada');
   await page.keyboard.press('Enter');

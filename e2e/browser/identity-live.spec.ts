@@ -154,7 +154,7 @@ test("the browser's Back button goes from a room to the home page, and Forward r
   await page.keyboard.press('Enter');
   const id = await (await waitForJoin(page)).id();
   await page.goBack();
-  await expect(page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
+  await expect(page.getByRole('form', { name: 'Join a room' })).toBeVisible();
   expect(new URL(page.url()).search).toBe('');
   await page.goForward();
   expect(await (await waitForJoin(page)).id()).toBe(id);
@@ -171,7 +171,7 @@ test('joining with an unknown room code shows an error that names the code, and 
   await page.keyboard.press('Enter');
   await expect(page.getByText('maple-otter-43', { exact: false })).toBeVisible();
   await page.goBack();
-  await expect(page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
+  await expect(page.getByRole('form', { name: 'Join a room' })).toBeVisible();
 });
 
 test('other tabs show a tab as "left" after it clicks Leave, and as "crashed" after it is closed @full', async ({
@@ -185,7 +185,7 @@ test('other tabs show a tab as "left" after it clicks Leave, and as "crashed" af
   await closing.close();
   await expect.poll(async () => (await first.tabInfo(left))?.presence).toBe('left');
   await expect.poll(async () => (await first.tabInfo(closed))?.presence).toBe('crashed');
-  await expect(leaving.page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
+  await expect(leaving.page.getByRole('form', { name: 'Join a room' })).toBeVisible();
 });
 
 test("a link without a name, like the QR code's, fills in the room code and focuses the name field", async ({

@@ -36,7 +36,7 @@ test('WebKit opens a room at phone size and is the same node with the same disk 
   const applied = (): number => window.quorate.status().appliedIndex;
   try {
     await safari.goto(server.url);
-    await expect.poll(() => safari.run(heading)).toBe('Learn consensus by breaking it.');
+    await expect.poll(() => safari.run(heading)).toBe('Every tab is a node. Close one.');
     expect(await safari.run(size)).toEqual(phone);
 
     await safari.press('Host a class');

@@ -140,7 +140,7 @@ test('the server serves accessible documentation that can be searched in both la
 }) => {
   const problems = collectProblems(page, `${server.url}/`);
   await page.goto(server.url);
-  await page.getByRole('link', { name: 'Documentation' }).click();
+  await page.getByRole('link', { name: 'Docs' }).click();
   await page.waitForURL(/\/docs\/$/);
   for (const [language, label, query, heading] of [
     ['', 'Search', 'settimer', 'setTimer'],

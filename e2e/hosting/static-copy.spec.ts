@@ -77,7 +77,7 @@ test('a client hosted on a static site uses its configured signaling server @ful
     expect((await waitForJoin(await projector)).page.url()).toContain(copy.url);
 
     await phone.goto(copy.url);
-    await phone.locator('a[href="playground/"]').click();
+    await phone.locator('main a[href="playground/"]').click();
     await expect(phone).toHaveURL(new RegExp(`^${copy.url}playground/`));
     await expect(phone.getByRole('heading').first()).toBeVisible();
     expect(missed).toEqual([]);

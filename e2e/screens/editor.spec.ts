@@ -197,7 +197,7 @@ test('a lesson leads to the Raft assignment, whose stages share one draft @full'
   await expect(getCodeEditor(page)).toHaveAttribute('aria-readonly', 'true');
   await page.getByRole('link', { name: 'Open my draft' }).click();
   await pasteCode(page, '// mine');
-  await page.getByText('Stage 1: Elect a leader ▾').click();
+  await page.locator('summary', { hasText: 'Stage 1: Elect a leader' }).click();
   await page.getByRole('link', { name: 'Stage 2' }).click();
   await expect(page).toHaveURL(/stage=replication/);
   await expect(getCodeEditor(page)).toHaveText('// mine');
@@ -227,7 +227,7 @@ test('the editor runs tests in the offline file @full', async ({ page, context }
   await expect(page.getByText('All tests passed.')).toBeVisible({ timeout: 60_000 });
   await page.reload();
   await expect(getCodeEditor(page)).toContainText('PingNode');
-  await page.getByRole('link', { name: 'Lessons' }).click();
+  await page.getByRole('link', { name: 'Course' }).click();
   await expect(page.getByRole('link', { name: /^Start: / })).toBeVisible();
 });
 

@@ -1,15 +1,125 @@
 import { AxeBuilder } from '@axe-core/playwright';
-import { expect } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { test } from '../support/live.js';
 import { findNodeName, getNode } from '../support/screens/cluster-view.js';
 import { openParticipant } from '../support/screens/lobby.js';
 import { openTab, waitForJoin } from '../support/tabs.js';
 
+/** Maximum number of bytes that the home page may request before it shows its cluster. */
+const maxStillBytes = 100_000;
+
+async function openLiveHome(page: Page, url: string): Promise<void> {
+  await page.goto(url);
+  await page.locator('.nodes-picture').waitFor();
+  await expect(page.locator('[data-still]')).toHaveCount(0);
+}
+
+/** Delays the app's entry script. Resolves to the function that lets it load. */
+async function holdApp(page: Page): Promise<() => void> {
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route(/\/assets\/index-.*\.js$/, (route) => released.then(() => route.continue()));
+  return release;
+}
+
+for (const { locale, colorScheme, heading } of [
+  { locale: 'en', colorScheme: 'light', heading: 'Every tab is a node.' },
+  { locale: 'ko', colorScheme: 'dark', heading: '탭 하나가 노드 하나.' },
+] as const)
+  test.describe(locale, () => {
+    test.use({ locale, colorScheme, viewport: { width: 390, height: 664 } });
+
+    test('the first response shows the cluster and the join form, in the visitor’s language and theme', async ({
+      page,
+      server,
+    }) => {
+      // The page loads the rest after its first frame.
+      await page.addInitScript(() => Object.assign(window, { requestAnimationFrame: () => 0 }));
+      await page.goto(server.url, { waitUntil: 'networkidle' });
+      await expect(page.getByRole('heading', { level: 1 })).toContainText(heading);
+      await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
+      await expect(page.locator('.nodes-picture svg').getByText('Ada')).toBeVisible();
+      expect((await page.locator('#join-code').boundingBox())?.y).toBeLessThan(600);
+      const bytes = await page.evaluate(() =>
+        performance
+          .getEntries()
+          .reduce(
+            (sum, each) => sum + (each instanceof PerformanceResourceTiming ? each.transferSize : 0),
+            0,
+          ),
+      );
+      console.log(`still home page (${locale}): ${bytes} bytes`);
+      expect(bytes).toBeLessThan(maxStillBytes);
+    });
+
+    test('the simulator’s first frame is the still picture', async ({ page, server }) => {
+      await page.emulateMedia({ reducedMotion: 'no-preference' });
+      // The web font changes the shapes of the letters whenever it arrives.
+      await page.route(/\.woff2$/, (route) => route.abort());
+      const release = await holdApp(page);
+      await page.goto(server.url, { waitUntil: 'commit' });
+      const readPicture = () =>
+        page
+          .locator('.demo :is(p, .figure > svg :is(path, text))')
+          .evaluateAll((all) =>
+            all.map((each) => [
+              each.textContent,
+              each.getBoundingClientRect().toJSON(),
+              getComputedStyle(each).fill,
+            ]),
+          );
+      await page.locator('.nodes-picture svg').waitFor();
+      const still = await readPicture();
+      release();
+      await expect(page.locator('[data-still]')).toHaveCount(0);
+      expect(await readPicture()).toEqual(still);
+    });
+  });
+
+test('a code typed and a button pressed before the app has loaded take effect', async ({ page, server }) => {
+  const release = await holdApp(page);
+  await page.goto(server.url, { waitUntil: 'commit' });
+  await page.getByLabel('Room code or link').fill('maple-otter-42');
+  await page.keyboard.press('Enter');
+  release();
+  await expect(page.getByLabel('Your name')).toBeVisible();
+  await expect(page.getByLabel('Room code or link')).toHaveValue('maple-otter-42');
+
+  const releaseAgain = await holdApp(page);
+  await page.goto(server.url, { waitUntil: 'commit' });
+  await page.getByRole('button', { name: 'Host a class' }).click();
+  releaseAgain();
+  expect((await (await waitForJoin(page)).room()).tabs).toMatchObject([{ host: true }]);
+});
+
+test('a node pressed in the still picture crashes once the simulator has loaded', async ({
+  page,
+  server,
+}) => {
+  const release = await holdApp(page);
+  await page.goto(server.url, { waitUntil: 'commit' });
+  await page.getByRole('button', { name: 'Close Kim’s tab' }).click();
+  release();
+  await expect(page.getByRole('row', { name: /^Kim / })).toHaveAccessibleName(/crashed|closed/);
+});
+
+test('an invitation link never shows the home page', async ({ page, server }) => {
+  const release = await holdApp(page);
+  await page.goto(`${server.url}/?room=maple-otter-42`, { waitUntil: 'commit' });
+  await page.waitForFunction(() => document.readyState !== 'loading');
+  await expect(page.locator('#app')).toBeEmpty();
+  release();
+  await expect(page.getByLabel('Your name')).toBeFocused();
+  await expect(page.locator('#app')).not.toHaveAttribute('data-still');
+});
+
 test('a click crashes the leader of the simulated cluster, and another restarts it @full', async ({
   page,
   server,
 }) => {
-  await page.goto(server.url);
+  await openLiveHome(page, server.url);
   const demo = page.getByRole('region', { name: 'A simulated Raft cluster' });
   const name = await findNodeName(page, 'leader');
   const node = getNode(page, name);
@@ -69,8 +179,7 @@ test('the home page is accessible, and all its links lead to pages that exist @f
   page,
   server,
 }) => {
-  await page.goto(server.url);
-  await page.locator('.nodes-picture svg').waitFor();
+  await openLiveHome(page, server.url);
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   for (const url of await page.evaluate(() => [...document.links].map(({ href }) => href)))
     expect((await page.request.head(url)).status(), url).toBe(200);

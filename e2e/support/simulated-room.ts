@@ -68,7 +68,7 @@ export async function openSimulatedRoom(
 ): Promise<void> {
   await page.goto(`${address}?${query}`);
   await page.locator('main').waitFor();
-  await expect(page.locator('main > .intro[role=status], .landing [role=status]')).toHaveCount(0);
+  await expect(page.locator('main > .intro[role=status], [data-still]')).toHaveCount(0);
 }
 
 /**

@@ -24,6 +24,42 @@ const replaceBlockedStorage = `for (const name of ['localStorage', 'sessionStora
   }
 }`;
 
+/**
+ * Returns the declarations that give VitePress the app's page colours.
+ * @param {string} tokens a theme's part of the app's stylesheet
+ */
+function convertColours(tokens) {
+  const names = {
+    background: ['bg'],
+    stage: ['bg-alt', 'bg-soft'],
+    panel: ['bg-elv'],
+    line: ['divider', 'gutter'],
+    text: ['text-1', 'brand-1'],
+    muted: ['text-2', 'brand-2', 'brand-3'],
+    faint: ['text-3'],
+    raised: ['brand-soft'],
+  };
+  return Object.entries(names)
+    .flatMap(([token, targets]) => {
+      const [, colour] = new RegExp(`--${token}: (#\\w+)`).exec(tokens) ?? [];
+      if (colour === undefined) throw new Error(`tokens.css has no colour --${token}.`);
+      return targets.map((target) => `--vp-c-${target}: ${colour};`);
+    })
+    .join('');
+}
+
+const [darkTokens = '', lightTokens = ''] = readSource('client/src/ui/styles/tokens.css').split(
+  ':root[data-theme="light"]',
+);
+
+/** The app's colours and header. The current page is bold, because a link has the colour of the text. */
+const styles = `html:root { ${convertColours(lightTokens)} --vp-nav-height: 48px; --vp-nav-logo-height: 26px; }
+html.dark:root { ${convertColours(darkTokens)} }
+html .VPNavBarTitle a.title { font-size: 17px; font-weight: 800; letter-spacing: -0.02em; }
+html .VPNavBar .VPNavBarMenuLink { font-size: 15px; font-weight: 600; }
+html .VPSidebarItem.is-link.is-active > .item .link > .text { font-weight: 700; }
+body :lang(ko) { word-break: keep-all; text-autospace: no-autospace; }`;
+
 /** @param {string} language */
 function createNavigation(language) {
   /** @param {string} english */
@@ -35,7 +71,11 @@ function createNavigation(language) {
     return { text: title.replaceAll('`', ''), link: `/${getSitePath(file).replace(/(?:index)?\.md$/, '')}` };
   };
   return {
-    nav: [{ text: translate('Open the app'), link: '/../', target: '_self' }],
+    nav: [
+      { text: translate('Open the app'), link: '/../', target: '_self' },
+      { text: translate('Course'), link: '/../playground/', target: '_self' },
+      { text: translate('Playground'), link: '/../playground/?tabs=5', target: '_self' },
+    ],
     sidebar: sidebar.map((group) => ({ text: translate(group.title), items: group.files.map(createItem) })),
   };
 }
@@ -64,7 +104,7 @@ export default {
       { rel: 'icon', href: `data:image/svg+xml,${encodeURIComponent(readSource('client/public/icon.svg'))}` },
     ],
     ['script', {}, replaceBlockedStorage],
-    ['style', {}, 'body :lang(ko) { word-break: keep-all; text-autospace: no-autospace; }'],
+    ['style', {}, styles],
   ],
   markdown: {
     html: false,

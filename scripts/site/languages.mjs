@@ -17,6 +17,8 @@ export const translations = {
       'Open the app': '앱 열기',
       Teach: '가르치기',
       Learn: '공부하기 (영어)',
+      Course: '학습 과정',
+      Playground: '자유 실험',
       'Write a protocol': '프로토콜 작성 (영어)',
       Host: '운영하기 (영어)',
       Reference: '레퍼런스 (영어)',

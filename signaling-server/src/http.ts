@@ -25,9 +25,9 @@ type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 export const securityHeaders = {
   'Content-Security-Policy': [
     "default-src 'self'",
-    // `blob:` lets a page start its worker from memory while the server is down. The hash allows the inline
-    // script that every page shares with client/index.html. The sandbox for users' protocols needs WebAssembly.
-    "script-src 'self' blob: 'wasm-unsafe-eval' 'sha256-Rvw8jpd9WYkqprP/CeNqSl7SH6f+HcvM5ZOwCEeDD2w='",
+    // `blob:` lets a page start its worker from memory while the server is down. The hashes allow the inline
+    // scripts of client/index.html; every page shares the first. The sandbox for users' protocols needs WebAssembly.
+    "script-src 'self' blob: 'wasm-unsafe-eval' 'sha256-Rvw8jpd9WYkqprP/CeNqSl7SH6f+HcvM5ZOwCEeDD2w=' 'sha256-f/yZPRjdAC1BqBrA0jLj3JkEyNa3UkLQuGvMAx++sAM='",
     "worker-src 'self' blob:",
     "connect-src 'self'",
     "img-src 'self' data: blob:",

@@ -39,14 +39,16 @@ it('sends a Content-Security-Policy that restricts connections to its own origin
 });
 
 it.each(['.', 'playground', 'editor', 'check'])(
-  'allows the script that adds the trailing slash in %s/index.html by its hash',
+  'allows the inline scripts of %s/index.html by their hashes',
   async (folder) => {
     const html = readFileSync(new URL(`../../client/${folder}/index.html`, import.meta.url), 'utf8');
-    const [, script = ''] = /<script>(.*?)<\/script>/s.exec(html) ?? [];
+    const scripts = [...html.matchAll(/<script(?: id="start")?>(.*?)<\/script>/gs)];
     const { headers } = await fetch((await startServer()).url);
-    expect(headers.get('content-security-policy')).toContain(
-      `'sha256-${createHash('sha256').update(script).digest('base64')}'`,
-    );
+    expect(scripts).not.toEqual([]);
+    for (const [, script = ''] of scripts)
+      expect(headers.get('content-security-policy')).toContain(
+        `'sha256-${createHash('sha256').update(script).digest('base64')}'`,
+      );
   },
 );
 

@@ -1,6 +1,7 @@
 import { getOwn } from '@quorate/protocols/core';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
+import { enterRoom } from '../classroom/home/enter-room.js';
 import { JoinForm } from '../classroom/home/JoinForm.js';
 import { JoiningPage } from '../classroom/home/JoiningPage.js';
 import { errorPageText, joiningText } from '../classroom/home/text.js';
@@ -15,10 +16,9 @@ import type { Action } from '../workbench/actions/action.js';
 import { ActionButton } from '../workbench/actions/action.js';
 import { leaveRoom } from '../workbench/actions/page-actions.js';
 import { didFeaturesFail, features, LoadingMessage, Slot } from '../workbench/feature.js';
+import { PageHeader } from '../workbench/frame/Header.js';
 import { joinAsNewNode, NodeFailureNotice } from '../workbench/frame/NodeFailureNotice.js';
 import { Overlay } from '../workbench/frame/Overlay.js';
-import { PreferenceButtons } from '../workbench/frame/PreferenceButtons.js';
-import { topBarText } from '../workbench/frame/text.js';
 import { type RoomConnection, type RoomError, requireConnection } from '../workbench/stores/connection.js';
 import { useConnection, useStores } from '../workbench/stores/index.js';
 import { isAwaitingDocument, isSpectator, isStudyGroup, showsLessonOrLab } from '../workbench/stores/room.js';
@@ -66,10 +66,10 @@ export function Root({ getActions, customPage, home }: RootProps) {
   }, [isProjector]);
   return (
     <>
-      {!isRoom && <PlainTopBar />}
+      {!isRoom && page !== 'home' && <PageHeader />}
       {isRoom && !isProjector && customPage === null && (
         <Slot name="topBar">
-          <PlainTopBar />
+          <PageHeader />
         </Slot>
       )}
       {isRoom && <Slot name="belowTopBar" />}
@@ -89,18 +89,6 @@ export function Root({ getActions, customPage, home }: RootProps) {
  */
 function usePage(): RoomConnection['page']['value'] {
   return useConnection()?.page.value ?? 'room';
-}
-
-/** The top bar outside a room, and in a room until the run screens have loaded. */
-function PlainTopBar() {
-  return (
-    <header class="bar">
-      <span class="brand">Quorate</span>
-      <span class="muted">{topBarText.value.tagline}</span>
-      <span class="space" />
-      <PreferenceButtons />
-    </header>
-  );
 }
 
 function NoticeLine() {
@@ -161,9 +149,12 @@ const addNode: Action = {
 };
 
 function ProblemPage() {
-  const { connection } = useStores();
+  const stores = useStores();
+  const {
+    invitedTo,
+    problem: { value: problem },
+  } = requireConnection(stores.connection);
   const text = errorPageText.value;
-  const problem = requireConnection(connection).problem.value;
   const route = parseRoute();
   const asked = problem?.code === 'unknown-room' && 'room' in route ? route.room : null;
   // An ended room cannot be rejoined, so offer to open a new one under the name in the URL.
@@ -182,7 +173,9 @@ function ProblemPage() {
           <ProblemDetail problem={problem} asked={asked} />
         </>
       )}
-      {asked !== null && <JoinForm initialCode={asked} />}
+      {asked !== null && (
+        <JoinForm initialCode={asked} invitedTo={invitedTo} onEnter={(entry) => enterRoom(stores, entry)} />
+      )}
       <div class="buttons">
         {problem?.code === 'seat-moved' && <ActionButton action={joinAsNewNode} />}
         {name !== null && (

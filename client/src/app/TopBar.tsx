@@ -10,17 +10,12 @@ import { isMobileDevice } from '../ui/platform/device.js';
 import { formatRoute } from '../ui/platform/routes.js';
 import { type Action, ActionButton } from '../workbench/actions/action.js';
 import { actionText } from '../workbench/actions/action.text.js';
-import {
-  switchLanguage,
-  switchTheme,
-  togglePause,
-  toggleRoomCode,
-  toggleShortcutHelp,
-} from '../workbench/actions/page-actions.js';
+import { togglePause, toggleRoomCode, toggleShortcutHelp } from '../workbench/actions/page-actions.js';
 import { clearFaults, isShowingNow } from '../workbench/actions/run-actions.js';
 import { type ActivityParts, Slot, useIsPageReplaced } from '../workbench/feature.js';
-import { ContentsLink, EditorLink } from '../workbench/frame/PageHeader.js';
+import { Brand, Header, PreferenceButtons } from '../workbench/frame/Header.js';
 import { ProtocolMenu } from '../workbench/frame/ProtocolMenu.js';
+import { ContentsLink } from '../workbench/frame/SiteHeader.js';
 import { formatSpeed, SpeedSlider } from '../workbench/frame/SpeedSlider.js';
 import { topBarText } from '../workbench/frame/text.js';
 import { ClientCount } from '../workbench/membership/ClientCount.js';
@@ -52,11 +47,10 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
   // A phone has no timeline to show that the picture is not live.
   const isReplayOnPhone = isNarrow && !isShowingNow(stores);
   const isCrowded = hasRunControls || isNarrow;
+  const hasBrand = !(isNarrow && view !== null && isRunActive(cluster));
   const otherPage = connection === null ? <ContentsLink /> : <ActionButton action={openProjector} />;
   return (
-    <header class="bar top-bar">
-      {activity?.title ??
-        (!(isNarrow && view !== null && isRunActive(cluster)) && <span class="brand">Quorate</span>)}
+    <Header title={activity?.title ?? (hasBrand && <Brand isLink={connection === null} />)}>
       {showsRun && (isReplayOnPhone ? <PlaybackIndicator /> : <ProtocolMenu />)}
       {showsRun && !isReplayOnPhone && <ActionButton action={invite} />}
       {showsRun && !isReplayOnPhone && <Slot name="runButtons" />}
@@ -70,7 +64,7 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
       {hasRunControls ? <PauseButton /> : showsRun && <SpeedLabel />}
       {!isCrowded && otherPage}
       <Slot name="roomButtons" />
-      <Menu title="⋯" label={topBarText.value.menu}>
+      <Menu label={topBarText.value.menu}>
         {activity?.menuItems}
         {showsRun && isNarrow && <ClientCount />}
         {showsCluster && <PanelsButton />}
@@ -86,13 +80,16 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
         {/* A group has no lobby, whose settings lead to the host key. */}
         {getCurrentGroup(room) !== null && <ActionButton action={openNetworkDialog} />}
         {isCrowded && otherPage}
-        {connection === null && <EditorLink />}
+        {connection === null && (
+          <a class="button" href={formatRoute('editor', {})}>
+            {topBarText.value.writeProtocol}
+          </a>
+        )}
         <hr />
-        <ActionButton action={switchLanguage} />
-        <ActionButton action={switchTheme} />
+        <PreferenceButtons />
         {!isNarrow && <ActionButton action={toggleShortcutHelp} />}
       </Menu>
-    </header>
+    </Header>
   );
 }
 

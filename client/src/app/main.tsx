@@ -1,15 +1,33 @@
+import type { ComponentChildren } from 'preact';
+import { InvitationPage } from '../classroom/home/InvitationPage.js';
 import { LiveCluster } from '../cluster/live-cluster.js';
 import { createConsoleApi, type RoomSignals } from '../room/index.js';
 import { getAppElement } from '../ui/mount-page.js';
 import { parseRoute } from '../ui/platform/routes.js';
 import type { RoomConnection } from '../workbench/stores/connection.js';
 import { BrowserConnection } from './connection/browser-connection.js';
+import { preloadFiles } from './connection/preload-room.js';
 import { mountRoomPage } from './mount-room.js';
 
 const connection = new BrowserConnection();
 const { room } = connection;
 Object.assign(window, { quorate: createConsoleApi(room.api) });
-mountRoomPage({ cluster: new LiveCluster(room), room, connection }, getAppElement());
+const mount = (home: ComponentChildren): void =>
+  mountRoomPage({ cluster: new LiveCluster(room), room, connection }, getAppElement(), home);
+// A student with an invitation link does not download the home page.
+if (parseRoute().page !== 'home' || connection.invitedTo !== null) mount(<InvitationPage />);
+else {
+  preloadFiles('#demo-files');
+  import('./home/LiveHome.js').then(
+    ({ LiveHome }) => mount(<LiveHome />),
+    (cause: unknown) => {
+      console.warn('The home page could not be loaded:', cause);
+      getAppElement().replaceChildren();
+      getAppElement().removeAttribute('data-still');
+      mount(<InvitationPage />);
+    },
+  );
+}
 reloadOnHistoryNavigation(connection, room);
 
 /** Enters the room that the URL requests. The page itself displays any error. */

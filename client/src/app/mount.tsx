@@ -12,7 +12,7 @@ import { type CustomPage, Root } from './Root.js';
 export type PageContexts = {
   readonly playground?: PlaygroundState;
   readonly page?: CustomPage;
-  /** The page to show until this tab enters a room. */
+  /** The page to show until this tab enters a room, including its header. */
   readonly home?: ComponentChildren;
   /** The page's own actions, which replace those of a room. */
   readonly actions?: readonly Action[];

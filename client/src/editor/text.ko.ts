@@ -1,9 +1,6 @@
 import type { EditorText } from './text.js';
 
 export const editor: EditorText = {
-  pages: '페이지',
-  lessons: '레슨',
-  playground: '자유 실험',
   panesLabel: '패널',
   panes: { statement: '과제', code: '코드', tests: '테스트', api: 'API' },
   place: (number, count) => `과제 ${number}/${count}`,

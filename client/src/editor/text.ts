@@ -2,9 +2,6 @@ import { defineText } from '../ui/text/language.js';
 import { formatCount } from '../ui/text/sentence.js';
 
 export const editorText = defineText('editor', {
-  pages: 'Pages',
-  lessons: 'Lessons',
-  playground: 'Playground',
   panesLabel: 'Panels',
   panes: { statement: 'Assignment', code: 'Code', tests: 'Tests', api: 'API' },
   place: (number: number, count: number) => `Assignment ${number} of ${count}`,

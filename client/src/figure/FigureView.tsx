@@ -28,6 +28,8 @@ type Props = {
    * below the page's smallest text.
    */
   readonly preferredSize?: Size;
+  /** A canvas that is only scaled, in a container of the same proportions. It is drawn without measuring the page. */
+  readonly fixedCanvas?: Size | undefined;
   /** Renders the moving shapes. `scale` is in CSS pixels per figure unit. */
   readonly renderMotion?: (shapes: readonly Shape[], scale: number) => ComponentChildren;
 };
@@ -40,16 +42,20 @@ export function FigureView({
   selectable,
   playback,
   preferredSize,
+  fixedCanvas,
   renderMotion,
 }: Props) {
   const { ref, size } = useSize<HTMLElement>();
-  const canvas = useMemo(() => chooseCanvas(size, preferredSize), [size, preferredSize]);
+  const canvas = useMemo(
+    () => fixedCanvas ?? chooseCanvas(size, preferredSize),
+    [size, preferredSize, fixedCanvas],
+  );
   // As a signal, the style follows each pause without redrawing the figure.
   const style = useMemo(() => computed(() => formatPlaybackStyle(playback)), [playback]);
   const isShown = (shape: Shape): boolean =>
     shape.type !== 'target' || (selectable?.includes(shape.subject.node ?? '') ?? true);
   const shapes = useShapes(() => {
-    const figure = size.width > 0 && size.height > 0 ? getFigure() : null;
+    const figure = fixedCanvas !== undefined || (size.width > 0 && size.height > 0) ? getFigure() : null;
     return figure === null ? [] : drawFigure(figure, canvas).filter(isShown);
   });
   return (
@@ -63,7 +69,7 @@ export function FigureView({
       {shapes === null && <p class="muted">{figureText.value.failed}</p>}
       {shapes !== null && shapes.length > 0 && (
         <>
-          {renderMotion?.(shapes, size.width / canvas.width)}
+          {size.width > 0 && renderMotion?.(shapes, size.width / canvas.width)}
           <svg viewBox={`0 0 ${canvas.width} ${canvas.height}`} font-size={fontSize} aria-label={label}>
             {[...new Map(shapes.map((shape) => [getKey(shape), shape]))].map(([key, shape]) => (
               <ShapeView key={key} shape={shape} onSelect={onSelect} />

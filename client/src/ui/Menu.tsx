@@ -4,9 +4,9 @@ import './styles/menu.css';
 import type { Size } from './hooks/observers.js';
 
 type Props = {
-  /** The content of the button that opens the menu. */
-  readonly title: ComponentChildren;
-  /** An accessible label, for when the title is a symbol. */
+  /** The content of the button that opens the menu, which a chevron follows. Without it, the button shows ⋯. */
+  readonly title?: ComponentChildren;
+  /** An accessible label, for when the title does not name the menu. */
   readonly label?: string;
   readonly children: ComponentChildren;
 };
@@ -23,7 +23,7 @@ export function Menu(props: Props) {
       {/* biome-ignore lint/a11y/noStaticElementInteractions: a summary is a button */}
       <summary
         ref={button}
-        class="button"
+        class={props.title === undefined ? 'button' : 'button has-chevron'}
         aria-label={props.label}
         title={props.label}
         onClick={(event) => {
@@ -32,7 +32,7 @@ export function Menu(props: Props) {
           setOpen(!isOpen);
         }}
       >
-        {props.title}
+        {props.title ?? '⋯'}
       </summary>
       <MenuPanel isOpen={isOpen} getOpener={() => button.current} onClose={() => setOpen(false)}>
         {props.children}

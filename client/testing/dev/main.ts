@@ -1,4 +1,6 @@
 import { maxVoters } from '@quorate/protocols/core';
+import { h } from 'preact';
+import { LiveHome } from '../../src/app/home/LiveHome.js';
 import { mountCluster } from '../../src/app/mount.js';
 import { mountRoomPage } from '../../src/app/mount-room.js';
 import { findLesson } from '../../src/course/curriculum.js';
@@ -56,7 +58,7 @@ async function enter(): Promise<void> {
     Object.assign(window, { randomRun });
     return;
   }
-  mountRoomPage({ cluster: dev.cluster, room: dev.room, connection: dev }, place);
+  mountRoomPage({ cluster: dev.cluster, room: dev.room, connection: dev }, place, h(LiveHome, {}));
   Object.assign(window, { quorate: dev.quorate, dev, uiFixtures: uiFixtureNames });
   const page = query.get('page');
   if (page === 'home') return;

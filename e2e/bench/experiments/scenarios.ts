@@ -5,6 +5,7 @@ import { getHostTab, getItemOrThrow, type Tab, waitForJoin } from '../../support
 import { measureBrowserCpu } from '../browser.js';
 import type { ExperimentOptions } from '../options.js';
 import { log } from '../report-parts.js';
+import { measureHome } from './home.js';
 
 /** `run` counts from 0. */
 type Trial = Pick<ExperimentOptions, 'protocols'> & {
@@ -123,6 +124,7 @@ async function* measureIdleTabs({ browser, url }: Trial): Samples {
 }
 
 export const scenarios = {
+  home: measureHome,
   start: measureStart,
   failover: measureFailover,
   byzantine: measureByzantineOutcome,

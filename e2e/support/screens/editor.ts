@@ -19,6 +19,6 @@ export async function runCode(page: Page, source: string): Promise<void> {
 }
 
 export async function chooseFromFileMenu(page: Page, name: string): Promise<void> {
-  await page.getByText('File ▾').click();
+  await page.locator('summary', { hasText: 'File' }).click();
   await page.getByRole('button', { name }).first().click();
 }

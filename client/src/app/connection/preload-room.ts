@@ -5,7 +5,11 @@ import { language } from '../../ui/text/language.js';
  * it only once the server has responded, because a browser never retries a module that has failed to load.
  */
 export function preloadRoom(): void {
-  const lists = `#room-files, #translation-files-${language.peek()}`;
+  preloadFiles(`#room-files, #translation-files-${language.peek()}`);
+}
+
+/** Starts to download the files of the build's lists that match a selector. */
+export function preloadFiles(lists: string): void {
   for (const list of document.querySelectorAll<HTMLTemplateElement>(lists))
     document.head.append(list.content);
 }

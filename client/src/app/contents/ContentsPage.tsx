@@ -1,6 +1,5 @@
-import { homeText } from '../../classroom/home/text.js';
-import { defaultTabCount, formatRoute, isOfflineFile } from '../../ui/platform/routes.js';
-import { PageHeader } from '../../workbench/frame/PageHeader.js';
+import { formatRoute, isOfflineFile } from '../../ui/platform/routes.js';
+import { SiteHeader } from '../../workbench/frame/SiteHeader.js';
 import { contentsText } from './text.js';
 import './contents.css';
 import type { ComponentChildren } from 'preact';
@@ -45,24 +44,11 @@ export function ContentsPage({ unknownId, isChallengeLink }: ContentsPageProps) 
   const text = contentsText.value;
   return (
     <>
-      <PageHeader>
-        {!isOfflineFile && (
-          <a class="button quiet" href={formatRoute('home', {})}>
-            <span aria-hidden="true">←</span> {text.home}
-          </a>
-        )}
-      </PageHeader>
+      <SiteHeader isCourse />
       <main class="home contents-page">
         {(unknownId !== null || isChallengeLink) && (
           <p class="panel contents-notice" role="alert">
             {unknownId === null ? text.challengesRemoved : text.notFound(unknownId)}
-          </p>
-        )}
-        <h1>{homeText.value.title}</h1>
-        <p class="intro">{text.intro}</p>
-        {!isOfflineFile && (
-          <p>
-            <a href={`../${homeText.value.urls.docs}`}>{homeText.value.docs}</a>
           </p>
         )}
         <TableOfContents />
@@ -84,11 +70,12 @@ function TableOfContents() {
   return (
     <section class="contents" aria-label={text.title}>
       <header class="contents-header">
-        <h2>{text.title}</h2>
-        <p class="muted">{text.about}</p>
-        <a class="button" href={formatRoute('playground', { tabs: defaultTabCount })}>
-          {text.openPlayground}
-        </a>
+        <div>
+          <h1>{text.title}</h1>
+          <p class="muted">
+            {text.intro} {text.about}
+          </p>
+        </div>
         <a class="button" href={formatRoute('editor', {})}>
           {topBarText.value.writeProtocol}
         </a>
@@ -112,7 +99,7 @@ function TableOfContents() {
       ))}
       <section id="comparison" class="contents-unit" aria-label={text.conclusion}>
         <div class="unit-heading">
-          <h3>{text.conclusion}</h3>
+          <h2>{text.conclusion}</h2>
         </div>
         <ol class="unit-lessons">
           <ItemCard {...getComparison()} />
@@ -121,7 +108,7 @@ function TableOfContents() {
       {!isOfflineFile && (
         <section class="contents-unit">
           <div class="unit-heading">
-            <h3>{text.more}</h3>
+            <h2>{text.more}</h2>
           </div>
           <div class="unit-lessons">
             <a
@@ -195,7 +182,7 @@ function UnitSection({ unit }: { readonly unit: UnitName }) {
   return (
     <section id={unit} class="contents-unit" aria-label={title}>
       <div class="unit-heading">
-        <h3>{title}</h3>
+        <h2>{title}</h2>
         <p class="muted">{summary}</p>
         <p class="hint">{text.progress(lessons.filter(isLessonCompleted).length, lessons.length)}</p>
         <KeyTermIndex unit={unit} />

@@ -1,7 +1,6 @@
 import type { contentsText } from './text.js';
 
 export const contents: typeof contentsText.value = {
-  home: '첫 화면',
   intro: '레슨마다 실제 프로토콜이 시뮬레이션 클러스터에서 실행됩니다. 결과를 먼저 예측하고 확인해 보세요.',
   notFound: (id) => `“${id}” 레슨이나 실습은 없습니다. 아래 목록에서 고르세요.`,
   challengesRemoved:
@@ -20,7 +19,6 @@ export const contents: typeof contentsText.value = {
     confirm: '진도 지우기',
     done: '진도를 초기화했습니다.',
   },
-  openPlayground: '자유 실험 열기',
   units: '주제',
   progress: (completed, count) => (completed === 0 ? `레슨 ${count}개` : `${count}개 중 ${completed}개 완료`),
   completed: '완료',

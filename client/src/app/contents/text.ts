@@ -2,7 +2,6 @@ import { defineText } from '../../ui/text/language.js';
 import { formatCount } from '../../ui/text/sentence.js';
 
 export const contentsText = defineText('contents', {
-  home: 'Home page',
   intro: 'Each lesson runs a real protocol in a simulated cluster. Predict what happens, then watch.',
   notFound: (id: string) => `There is no lesson or lab called “${id}”. Choose one from the list below.`,
   challengesRemoved:
@@ -21,7 +20,6 @@ export const contentsText = defineText('contents', {
     confirm: 'Delete progress',
     done: 'Progress was reset.',
   },
-  openPlayground: 'Open the playground',
   units: 'Topics',
   progress: (completed: number, count: number) =>
     completed === 0 ? formatCount(count, 'lesson') : `${completed} of ${count} completed`,

@@ -11,7 +11,7 @@ import { minCanvases } from '../../figure/figure.js';
 import { Button } from '../../ui/Button.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { language } from '../../ui/text/language.js';
-import { PageHeader } from '../../workbench/frame/PageHeader.js';
+import { PageHeader } from '../../workbench/frame/Header.js';
 import { topBarText } from '../../workbench/frame/text.js';
 import { NextLink } from '../contents/NextLink.js';
 import { contentsText } from '../contents/text.js';

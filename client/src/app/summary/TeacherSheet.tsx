@@ -7,7 +7,7 @@ import { groupsText } from '../../classroom/groups/text.js';
 import { getRoundNotes, type RoundNotes } from '../../course/teaching-notes.js';
 import { Button } from '../../ui/Button.js';
 import { formatRoute } from '../../ui/platform/routes.js';
-import { PageHeader } from '../../workbench/frame/PageHeader.js';
+import { PageHeader } from '../../workbench/frame/Header.js';
 import { contentsText } from '../contents/text.js';
 import { printInLightTheme } from './print-theme.js';
 import { sheetText } from './text.js';

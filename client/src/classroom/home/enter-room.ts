@@ -5,7 +5,7 @@ import type { Stores } from '../../workbench/stores/index.js';
 import { homeText } from './text.js';
 
 /** How a user enters a room: as its host, as a named participant or as a spectator. */
-type RoomEntryRequest =
+export type RoomEntryRequest =
   | { readonly host: string; readonly start?: 'cluster' }
   | { readonly room: string; readonly key: string | null; readonly name: string }
   | { readonly room: string; readonly key: string | null; readonly watch: true };

@@ -1,18 +1,11 @@
 import type { errorPageText, homeText, joiningText } from './text.js';
 
 export const home: typeof homeText.value = {
-  title: '직접 고장 내며 배우는 분산 합의',
-  intro:
-    '혼자서 또는 친구와 함께, 브라우저 탭으로 Raft, Paxos, PBFT 클러스터를 돌립니다. 탭을 닫아 노드를 다운시키거나 비잔틴 노드로 만들어 보세요.',
-  hostButton: '수업 열기',
-  hostAs: (name) => `방을 엽니다. 내 이름은 “${name}”이며, 방에서 바꿀 수 있습니다.`,
   defaultHostName: '선생님',
-  startCluster: '클러스터 시작',
-  startSimulated: '시뮬레이션 클러스터 시작',
-  learnAlone: '혼자 공부하기',
   name: '이름',
   joinTitle: '방에 들어가기',
   code: '방 코드 또는 링크',
+  shortCode: '방 코드',
   codeHint: 'maple-otter-42',
   joinButton: '들어가기',
   watchButton: '관람만 하기',
@@ -20,14 +13,7 @@ export const home: typeof homeText.value = {
   rejoinText: '이 브라우저에 디스크와 함께 저장된 노드입니다.',
   rejoinButton: (name, room) => `${room}의 ${name}`,
   needName: '먼저 이름을 입력하세요.',
-  forTeachers: '선생님용:',
-  check: '네트워크 점검',
-  docs: '문서',
-  urls: { docs: 'docs/ko/', hosting: 'docs/ko/#수업-열기' },
-  staticSite:
-    '이 사이트에는 서버가 없어 클러스터를 시뮬레이션합니다. 함께 하는 수업은 선생님의 노트북에서 열리니, 수업의 QR 코드로 들어가세요.',
   about: 'Quorate 알아보기',
-  notLoaded: '이 부분을 불러오지 못했습니다. 새로고침해 보세요.',
 };
 
 export const joining: typeof joiningText.value = {

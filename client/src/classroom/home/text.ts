@@ -1,18 +1,11 @@
 import { defineText } from '../../ui/text/language.js';
 
 export const homeText = defineText('home', {
-  title: 'Learn consensus by breaking it.',
-  intro:
-    'Run Raft, Paxos or PBFT on a cluster of browser tabs, alone or with friends. Close a tab to crash a node, or make one Byzantine.',
-  hostButton: 'Host a class',
-  hostAs: (name: string) => `Opens a room under the name “${name}”. You can rename your tab there.`,
   defaultHostName: 'Teacher',
-  startCluster: 'Start a cluster',
-  startSimulated: 'Start a simulated cluster',
-  learnAlone: 'Learn on your own',
   name: 'Your name',
   joinTitle: 'Join a room',
   code: 'Room code or link',
+  shortCode: 'Room code',
   codeHint: 'maple-otter-42',
   joinButton: 'Join',
   watchButton: 'Watch only',
@@ -20,14 +13,7 @@ export const homeText = defineText('home', {
   rejoinText: 'These nodes are stored in this browser, with their disks.',
   rejoinButton: (name: string, room: string) => `${name} in ${room}`,
   needName: 'Enter your name first.',
-  forTeachers: 'For teachers:',
-  check: 'Check the network',
-  docs: 'Documentation',
-  urls: { docs: 'docs/', hosting: 'docs/#host-a-class' },
-  staticSite:
-    'This site has no server, so its clusters are simulated. A live class runs from the teacher’s laptop: to join one, scan its QR code.',
   about: 'What is Quorate?',
-  notLoaded: 'This part of the page did not load. Reload to try again.',
 });
 
 export const joiningText = defineText('joining', {

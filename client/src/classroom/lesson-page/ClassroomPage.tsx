@@ -240,7 +240,7 @@ function LessonButtons({ lesson, isTrialPlaying }: LessonButtonsProps) {
   return (
     <>
       {isTeaching(stores, lesson) && <PollProgress lesson={getShownLesson(lesson)} />}
-      <Menu title={isLed ? '⋯' : text.menuTitle} label={text.menu}>
+      <Menu title={isLed ? undefined : text.menuTitle} label={text.menu}>
         {isLed && <ActionButton action={createRepeatAction(lesson)} />}
         <ActionButton action={createSkipAction(lesson)} />
         <ActionButton action={createRerunAction(lesson, () => text.restart, { step: 1 })} />

@@ -1,15 +1,13 @@
 import { listStages, type Stage } from '@quorate/grader/assignments';
 import { programLimits } from '@quorate/grader/sdk';
 import { useEffect } from 'preact/hooks';
-import { homeText } from '../../classroom/home/text.js';
 import { Button } from '../../ui/Button.js';
 import { useIsNarrow } from '../../ui/hooks/media-queries.js';
-import { defaultTabCount, formatRoute, isOfflineFile } from '../../ui/platform/routes.js';
+import { formatRoute } from '../../ui/platform/routes.js';
 import { Tabs } from '../../ui/Tabs.js';
 import { TextWithCode } from '../../ui/TextWithCode.js';
 import { commonText } from '../../ui/text/common.text.js';
-import { LanguageAndThemeButtons } from '../../workbench/frame/PreferenceButtons.js';
-import { topBarText } from '../../workbench/frame/text.js';
+import { SiteHeader } from '../../workbench/frame/SiteHeader.js';
 import { assignments } from '../assignments.js';
 import { CodeEditor } from '../code/CodeEditor.js';
 import { StatePanel } from '../replay/EventDetails.js';
@@ -42,20 +40,7 @@ export function EditorPage({ workspace }: Props) {
   }, [title]);
   return (
     <div class="editor-page">
-      <header class="bar">
-        <a class="brand" href={formatRoute(isOfflineFile ? 'contents' : 'home', {})}>
-          Quorate
-        </a>
-        <nav class="editor-navigation" aria-label={text.pages}>
-          <a href={formatRoute('contents', {})}>{text.lessons}</a>
-          {!isNarrow && <a href={formatRoute('playground', { tabs: defaultTabCount })}>{text.playground}</a>}
-          {!isNarrow && <strong aria-current="page">{topBarText.value.writeProtocol}</strong>}
-          {!isNarrow && !isOfflineFile && <a href="../docs/sdk.html">{homeText.value.docs}</a>}
-        </nav>
-        <div class="preferences">
-          <LanguageAndThemeButtons />
-        </div>
-      </header>
+      <SiteHeader />
       <main class="editor-layout">
         <div class="editor-heading">
           <AssignmentHeading workspace={workspace} />
@@ -147,7 +132,11 @@ function AssignmentHeading({ workspace }: { readonly workspace: Workspace }) {
     <div class="buttons assignment-heading">
       <h1>{current.title}</h1>
       <Menu
-        title={`${workspace.course === null ? text.place(all.findIndex(({ id }) => id === current.id) + 1, all.length) : text.course.label} ▾`}
+        title={
+          workspace.course === null
+            ? text.place(all.findIndex(({ id }) => id === current.id) + 1, all.length)
+            : text.course.label
+        }
       >
         {all.map((assignment, i) => (
           <a
@@ -177,7 +166,7 @@ function AssignmentHeading({ workspace }: { readonly workspace: Workspace }) {
       </Menu>
       {current.stages !== undefined && workspace.origin.value === 'draft' && (
         <Menu
-          title={`${text.stage(current.stages.indexOf(workspace.stage.value) + 1, workspace.stage.value.title)} ▾`}
+          title={text.stage(current.stages.indexOf(workspace.stage.value) + 1, workspace.stage.value.title)}
         >
           {current.stages.map((stage, i) => (
             <a

@@ -72,7 +72,7 @@ function FileMenu({ workspace }: Props) {
   const earlierDrafts = isDraft ? workspace.earlierDrafts : [];
   const extension = isDraft ? 'js' : 'ts';
   return (
-    <Menu title={`${text.file} ▾`}>
+    <Menu title={text.file}>
       <FileButton label={text.importFile} onFile={(file) => workspace.importFile(file)} />
       <Button
         onClick={() =>

@@ -89,7 +89,7 @@ export function SubmitButtons() {
       <span aria-hidden="true">{text.submit[kind]}</span>
       {buttons.slice(0, maxValueButtons)}
       {buttons.length > maxValueButtons ? (
-        <Menu title="▾" label={text.otherValues}>
+        <Menu title="" label={text.otherValues}>
           {buttons.slice(maxValueButtons)}
           <ActionButton action={typeCommand} />
         </Menu>

@@ -16,11 +16,7 @@ type Props = { readonly member: Member };
 
 /** The action bar's button that makes the user's own node Byzantine. Everyone sees the choice. */
 export function ByzantineMenu({ member }: Props) {
-  const title = (
-    <span class="byzantine-title">
-      {byzantineStateText.value.byzantine} <span aria-hidden="true">▾</span>
-    </span>
-  );
+  const title = <span class="byzantine-title">{byzantineStateText.value.byzantine}</span>;
   return (
     <Menu title={title}>
       <Behaviours member={member} isSecret={false} />

@@ -30,14 +30,7 @@ export function ProtocolMenu() {
   protocols.delete(protocol);
   return (
     <div class="protocol-name">
-      <Menu
-        title={
-          <>
-            <span class="clip">{name}</span>▾
-          </>
-        }
-        label={text.protocol(name)}
-      >
+      <Menu title={<span class="clip">{name}</span>} label={text.protocol(name)}>
         {[...protocols].map((each) => (
           <ProtocolItem
             key={each}

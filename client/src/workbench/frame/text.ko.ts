@@ -22,7 +22,11 @@ export const views: typeof viewsText.value = {
 };
 
 export const topBar: typeof topBarText.value = {
-  tagline: '탭이 곧 노드',
+  pages: '페이지',
+  course: '학습 과정',
+  playground: '자유 실험',
+  docs: '문서',
+  docsFolder: 'docs/ko/',
   writeProtocol: '프로토콜 작성하기',
   allLessons: '레슨 목록',
   menu: '메뉴',

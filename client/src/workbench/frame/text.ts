@@ -23,7 +23,11 @@ export const viewsText = defineText('views', {
 });
 
 export const topBarText = defineText('topBar', {
-  tagline: 'Every tab is a node.',
+  pages: 'Pages',
+  course: 'Course',
+  playground: 'Playground',
+  docs: 'Docs',
+  docsFolder: 'docs/',
   writeProtocol: 'Write a protocol',
   allLessons: 'All lessons',
   menu: 'Menu',

@@ -1,9 +1,12 @@
 import { createContext } from 'preact';
 import { useContext, useLayoutEffect, useReducer } from 'preact/hooks';
+import type { Member } from '../../cluster/state/membership/member.js';
 import { FigureView } from '../../figure/FigureView.js';
 import type { Places } from '../../figure/figure.js';
+import type { TabButton } from '../../figure/parts/actor.js';
 import { foldConfigurations, type LogSource } from '../../figure/parts/cluster-logs.js';
 import type { SelectHandler } from '../../figure/ShapeView.js';
+import type { Size } from '../../figure/shapes.js';
 import { figureText } from '../../figure/text.js';
 import { useMediaQuery } from '../../ui/hooks/media-queries.js';
 import { redact } from '../../ui/redaction/redact.js';
@@ -22,13 +25,23 @@ const maxSpokenEntries = 12;
 export const NodePlaces = createContext<Places | undefined>(undefined);
 
 /** Draws the nodes and the messages between them. */
-export function NodesPicture({ onSelect }: { readonly onSelect?: SelectHandler | undefined }) {
+export function NodesPicture({
+  onSelect,
+  fixedCanvas,
+  listButtons,
+}: {
+  readonly onSelect?: SelectHandler | undefined;
+  readonly fixedCanvas?: Size;
+  /** Replaces the buttons of each node's tab, on touch screens too. */
+  readonly listButtons?: (member: Member) => readonly TabButton[];
+}) {
   const picture = usePicture();
   const stores = useStores();
   // A finger could crash a friend's node by accident, so it opens the node's menu instead.
   const hasButtons = !useMediaQuery('(pointer: coarse)') && onSelect !== undefined && !picture.isStarting;
-  const { panel, validForMs } = picture.drawNodes(useContext(NodePlaces), (member) =>
-    hasButtons ? listTabButtons(stores, member) : [],
+  const { panel, validForMs } = picture.drawNodes(
+    useContext(NodePlaces),
+    (member) => listButtons?.(member) ?? (hasButtons ? listTabButtons(stores, member) : []),
   );
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   useLayoutEffect(() => {
@@ -42,6 +55,7 @@ export function NodesPicture({ onSelect }: { readonly onSelect?: SelectHandler |
         getFigure={() => [panel]}
         label={pictureText.value.nodes}
         preferredSize={preferredSize}
+        fixedCanvas={fixedCanvas}
         onSelect={picture.isStarting ? undefined : onSelect}
         renderMotion={(shapes, scale) => <Motion {...{ shapes, scale, onSelect }} />}
       />

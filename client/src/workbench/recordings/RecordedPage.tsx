@@ -9,9 +9,9 @@ import { onFileDropped } from '../../ui/platform/file-drop.js';
 import { defaultTabCount, formatRoute } from '../../ui/platform/routes.js';
 import { getPageActions } from '../actions/page-actions.js';
 import { ClusterView } from '../ClusterView.js';
+import { Header, PreferenceButtons } from '../frame/Header.js';
 import { Overlay } from '../frame/Overlay.js';
-import { ContentsLink } from '../frame/PageHeader.js';
-import { PreferenceButtons } from '../frame/PreferenceButtons.js';
+import { ContentsLink } from '../frame/SiteHeader.js';
 import { topBarText } from '../frame/text.js';
 import { PanelsButton } from '../panels/Panels.js';
 import { getRunProtocol, getRunProtocolText } from '../run-protocol.js';
@@ -40,8 +40,7 @@ export function RecordedPage({ runs }: { readonly runs: RecordingLoader }) {
   useEffect(() => onFileDropped(open), [runs]);
   return (
     <StoresProvider stores={stores}>
-      <header class="bar">
-        <span class="brand">Quorate</span>
+      <Header>
         <ContentsLink />
         {recorded !== null && (
           <span class="chip run">
@@ -53,18 +52,22 @@ export function RecordedPage({ runs }: { readonly runs: RecordingLoader }) {
           </span>
         )}
         <span class="space" />
-        {recorded !== null && <FileButton label={text.another} accept={fileTypes} onFile={open} />}
-        <a class="button" href={formatRoute('playground', { tabs: defaultTabCount })}>
-          {text.toPlayground}
-        </a>
-        <PreferenceButtons />
-        {recorded !== null && (
-          <Menu title="⋯" label={topBarText.value.menu}>
-            <PanelsButton />
-            <SaveRunButtons />
-          </Menu>
-        )}
-      </header>
+        <Menu label={topBarText.value.menu}>
+          {recorded !== null && (
+            <>
+              <PanelsButton />
+              <SaveRunButtons />
+              <FileButton label={text.another} accept={fileTypes} onFile={open} />
+            </>
+          )}
+          <hr />
+          <a class="button" href={formatRoute('playground', { tabs: defaultTabCount })}>
+            {text.toPlayground}
+          </a>
+          <hr />
+          <PreferenceButtons />
+        </Menu>
+      </Header>
       {error !== null && (
         <p class="error page-error" role="alert">
           {error}

@@ -155,9 +155,7 @@ export class ViewStore {
       // What the screen says about a node that has become unknown must not last until the next frame.
       const isDoubted = ([node, { kind }]: [string, NodeKnowledge]) =>
         kind === 'unknown' && this.#table?.get(node)?.kind === 'up';
-      if (![...(this.#readTable() ?? [])].some(isDoubted)) return;
-      this.#reduce(cluster.nowMs());
-      this.#now.value = this.#present;
+      if ([...(this.#readTable() ?? [])].some(isDoubted)) this.flush();
     });
     effect(() => {
       // Subscribe only until the reducers have loaded, or their signal would keep every store in memory.
@@ -185,6 +183,12 @@ export class ViewStore {
       this.#painters.delete(painter);
       this.#guard.forget(painter);
     };
+  }
+
+  /** Applies the queued trace events without waiting for the next frame. */
+  flush(): void {
+    this.#reduce(this.#cluster.nowMs());
+    this.#now.value = this.#present;
   }
 
   /** Requests a frame even if the run is paused, because something other than the trace has changed. */

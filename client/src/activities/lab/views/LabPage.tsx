@@ -2,6 +2,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import { ErrorBoundary } from '../../../ui/ErrorBoundary.js';
 import { usePeriodicRerender } from '../../../ui/hooks/timers.js';
 import { Notice } from '../../../ui/Notice.js';
+import { Header } from '../../../workbench/frame/Header.js';
 import { PausedByNotice } from '../../../workbench/frame/PausedByNotice.js';
 import { formatErrorMessage } from '../../../workbench/stores/commands.js';
 import { useStores } from '../../../workbench/stores/index.js';
@@ -96,7 +97,7 @@ function LabBar({ view, group }: LabViewProps & { readonly group: number | undef
   const menuItems = canAct && <MenuItems key={`${progress.round} ${progress.attemptId}`} view={view} />;
   return (
     <Slot name="activityBar" props={{ title, hasRunControls: view.hasControls && showsCluster, menuItems }}>
-      <header class="bar top-bar">{title}</header>
+      <Header title={title} />
     </Slot>
   );
 }

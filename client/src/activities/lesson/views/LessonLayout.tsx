@@ -3,11 +3,13 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { reducedMotion, useMediaQuery } from '../../../ui/hooks/media-queries.js';
 import { useSize } from '../../../ui/hooks/observers.js';
 import { NoticeArea } from '../../../ui/Notice.js';
+import { ActionButton } from '../../../workbench/actions/action.js';
 import './lesson-page.css';
 import { Menu } from '../../../ui/Menu.js';
 import { formatRoute } from '../../../ui/platform/routes.js';
-import { ContentsLink } from '../../../workbench/frame/PageHeader.js';
-import { PreferenceButtons } from '../../../workbench/frame/PreferenceButtons.js';
+import { toggleShortcutHelp } from '../../../workbench/actions/page-actions.js';
+import { Header, PreferenceButtons } from '../../../workbench/frame/Header.js';
+import { ContentsLink } from '../../../workbench/frame/SiteHeader.js';
 import { topBarText } from '../../../workbench/frame/text.js';
 
 type Props = {
@@ -105,26 +107,27 @@ type LessonBarProps = {
 export function LessonBar({ heading, children }: LessonBarProps) {
   const text = topBarText.value;
   const isUpright = useIsUpright();
+  const back = (
+    <a class="button" href={formatRoute('contents', {})} aria-label={text.allLessons}>
+      ←
+    </a>
+  );
   return (
-    <header class="bar lesson-bar">
+    <Header title={isUpright ? back : undefined}>
       {isUpright ? (
-        <>
-          <a class="button quiet" href={formatRoute('contents', {})} aria-label={text.allLessons}>
-            ←
-          </a>
-          {heading}
-        </>
+        heading
       ) : (
         <>
-          <span class="brand">Quorate</span>
           <ContentsLink />
           <span class="space" />
         </>
       )}
-      <Menu title="⋯" label={text.menu}>
+      <Menu label={text.menu}>
         {children}
+        <hr />
         <PreferenceButtons />
+        {!isUpright && <ActionButton action={toggleShortcutHelp} />}
       </Menu>
-    </header>
+    </Header>
   );
 }

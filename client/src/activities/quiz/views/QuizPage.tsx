@@ -4,7 +4,8 @@ import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { formatRoute, type Route } from '../../../ui/platform/routes.js';
 import { language } from '../../../ui/text/language.js';
-import { ContentsLink, PageHeader } from '../../../workbench/frame/PageHeader.js';
+import { PageHeader } from '../../../workbench/frame/Header.js';
+import { ContentsLink } from '../../../workbench/frame/SiteHeader.js';
 import { markCompleted } from '../../progress.js';
 import type { Question, Quiz, RuleText } from '../quiz.js';
 import { quizText } from '../text.js';
@@ -31,12 +32,12 @@ export function QuizPage({ quiz, getUnitTitle, first, nextLink }: PageProps) {
     <>
       <PageHeader>
         <ContentsLink />
+      </PageHeader>
+      <main class="quiz">
         <p class="quiz-title">
           <strong>{quizText.value.title}</strong>
           <span class="muted">{getUnitTitle()}</span>
         </p>
-      </PageHeader>
-      <main class="quiz">
         <Attempt key={route.seed} quiz={quiz} nextLink={nextLink} route={route} onChange={setRoute} />
       </main>
     </>

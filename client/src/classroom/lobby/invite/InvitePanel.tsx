@@ -177,7 +177,7 @@ function FounderNameForm({ node, onNamed }: { readonly node: string; readonly on
     else commands.act(rename);
   };
   return (
-    <form class="join-form with-name" noValidate onSubmit={submit}>
+    <form class="join-form" noValidate onSubmit={submit}>
       <h2>{text.askName}</h2>
       <NameField field={field} name={name} setName={setName} />
       <div class="buttons">

@@ -2,7 +2,7 @@ import { useEffect } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { loadFonts, mountPage } from '../../../ui/mount-page.js';
 import { formatRoute } from '../../../ui/platform/routes.js';
-import { LanguageAndThemeButtons } from '../../../workbench/frame/PreferenceButtons.js';
+import { PageHeader } from '../../../workbench/frame/Header.js';
 import { homeText } from '../../home/text.js';
 import type { HostNetworkCheck } from '../host-check.js';
 import type { PhoneNetworkCheck } from '../phone-check.js';
@@ -35,16 +35,7 @@ function Frame({ shown }: { readonly shown: NetworkCheckPage }) {
   }, [title]);
   return (
     <>
-      <header class="bar check-bar">
-        <a class="brand" href={formatRoute('home', {})}>
-          Quorate
-        </a>
-        <span class="muted">{title}</span>
-        <span class="space" />
-        <div class="preferences">
-          <LanguageAndThemeButtons />
-        </div>
-      </header>
+      <PageHeader />
       {shown.page === 'start' && <NetworkCheckStartPage />}
       {shown.page === 'host' && <NetworkCheckHostPage check={shown.check} />}
       {shown.page === 'phone' && <NetworkCheckPhonePage check={shown.check} />}

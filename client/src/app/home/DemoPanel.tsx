@@ -1,19 +1,11 @@
-import { signal } from '@preact/signals';
 import type { RefObject } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 import { browserScheduler } from '../../net/index.js';
-import { Button } from '../../ui/Button.js';
 import { reducedMotion } from '../../ui/hooks/media-queries.js';
-import { PauseIcon, PlayIcon } from '../../ui/icons.js';
-import { ClusterScene } from '../../workbench/ClusterView.js';
-import { topBarText } from '../../workbench/frame/text.js';
-import { Headline } from '../../workbench/headline/Headline.js';
-import { reducers } from '../../workbench/reducers.js';
-import { createStores, StoresProvider, useCommands } from '../../workbench/stores/index.js';
+import { StoresProvider, useCommands } from '../../workbench/stores/index.js';
 import { startWarmUp } from '../connection/warm-up.js';
+import { DemoView } from './DemoView.js';
 import { DemoCluster } from './demo-cluster.js';
-import { demoText } from './text.js';
-import './demo.css';
 
 /**
  * A simulated Raft cluster whose nodes crash and restart when they are clicked. It runs only while it is on
@@ -21,42 +13,36 @@ import './demo.css';
  */
 export function DemoPanel() {
   const commands = useCommands();
-  const text = demoText.value;
   const [demo] = useState(() => new DemoCluster());
-  const [stores] = useState(() =>
-    createStores({ cluster: demo.displayed, room: null, connection: null }, signal(reducers)),
-  );
+  const [stores] = useState(() => demo.createStores());
   const [isPaused, setPaused] = useState(reducedMotion.peek());
+  const [wasPressed, setPressed] = useState(false);
   const ref = useRef<HTMLElement>(null);
   const isPlaying = useIsOnScreen(ref) && !isPaused;
-  useEffect(() => (isPlaying ? demo.play(browserScheduler) : undefined), [isPlaying]);
+  useEffect(() => (isPlaying ? demo.play(browserScheduler) : demo.pause()), [isPlaying]);
   // The first download has no space for this, and the demo should load first anyway.
   useEffect(startWarmUp, []);
-  const toggleNode = (node: string): void => {
+  const toggleNode = useCallback((node: string): void => {
     setPaused(false);
+    setPressed(true);
     commands.act(() => demo.toggleNode(node));
-  };
+  }, []);
   return (
     <StoresProvider stores={stores}>
-      <section ref={ref} class="demo" aria-label={text.title}>
-        <div class="demo-controls">
-          <p>
-            <span class="muted">{text.title}.</span> <strong>{text.instruction}</strong>
-          </p>
-          <Button kind="quiet" onClick={() => setPaused(!isPaused)}>
-            {isPaused ? <PlayIcon /> : <PauseIcon />} {topBarText.value[isPaused ? 'resume' : 'pause']}
-          </Button>
-        </div>
-        <Headline />
-        <ClusterScene onSelect={({ node }) => node !== undefined && toggleNode(node)} />
-      </section>
+      <DemoView
+        elementRef={ref}
+        isPaused={isPaused}
+        isAnnounced={wasPressed}
+        onTogglePause={() => setPaused(!isPaused)}
+        onToggleNode={toggleNode}
+      />
     </StoresProvider>
   );
 }
 
 /** Returns whether this tab is visible and any part of the element is scrolled into view. */
 function useIsOnScreen(ref: RefObject<Element | null>): boolean {
-  const [isOnScreen, setOnScreen] = useState(false);
+  const [isOnScreen, setOnScreen] = useState(true);
   useEffect(() => {
     let isIntersecting = false;
     const update = (): void => setOnScreen(isIntersecting && !document.hidden);

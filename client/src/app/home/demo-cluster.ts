@@ -1,4 +1,4 @@
-import { computed } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
 import type { NodeId } from '@quorate/protocols/core';
 import type { Cluster } from '../../cluster/cluster.js';
 import { runInRealTime } from '../../cluster/real-time.js';
@@ -7,15 +7,17 @@ import { SimulatedRun } from '../../cluster/simulated/simulated-run.js';
 import { withoutControl } from '../../cluster/without-control.js';
 import type { Scheduler } from '../../net/index.js';
 import { exampleValues } from '../../ui/text/example-values.js';
+import { reducers } from '../../workbench/reducers.js';
+import { createStores, type Stores } from '../../workbench/stores/index.js';
 
-const nodes = { names: ['Jun', 'Minji', 'Lea', 'Ada', 'Tomás'], seed: 1 };
+const nodes = { names: ['Ada', 'Jun', 'Kim', 'Lea'], seed: 1 };
 /** At this speed, a crashed leader is replaced in about five seconds. */
 const speed = 1 / 20;
 /** Virtual time that passes before the cluster is shown, in which it elects a leader. */
 const warmUpMs = 14_000;
 const commitMs = 3_000;
 
-/** The simulated Raft cluster on the home page. It starts paused, with a leader and two committed commands. */
+/** The simulated Raft cluster on the home page. It starts with a leader and two committed commands. */
 export class DemoCluster {
   /** The cluster for the screens to display. None of its nodes is the user's own. */
   readonly displayed: Cluster;
@@ -23,7 +25,7 @@ export class DemoCluster {
   readonly #run: SimulatedRun;
 
   constructor() {
-    const setup = { run: 'demo', protocol: 'raft', options: {}, speed };
+    const setup = { run: 'demo', protocol: 'raft', options: { fastElections: true }, speed };
     const run = new SimulatedRun(nodes, setup, { isRewindable: false });
     const cluster = new SimulatedCluster({ ...nodes, run });
     cluster.advance(warmUpMs);
@@ -35,22 +37,28 @@ export class DemoCluster {
     }
     this.#cluster = cluster;
     this.#run = run;
-    this.#perform('pause');
     this.displayed = {
       ...withoutControl(cluster),
       nodes: computed(() => cluster.nodes.value.map((node) => ({ ...node, self: false }))),
     };
   }
 
-  /** Runs the cluster in real time. Returns a function that pauses it. */
+  /** Creates the stores that display this cluster. Their first render already shows its state. */
+  createStores(): Stores {
+    const stores = createStores({ cluster: this.displayed, room: null, connection: null }, signal(reducers));
+    stores.viewStore.flush();
+    return stores;
+  }
+
+  /** Runs the cluster in real time. Returns a function that stops its clock. */
   play(scheduler: Pick<Scheduler, 'now' | 'after'>): () => void {
     this.#perform('resume');
-    const stop = runInRealTime(scheduler, (ms) => this.#cluster.advance(ms));
-    return () => {
-      stop();
-      // The screens stop drawing only if the run is paused.
-      this.#perform('pause');
-    };
+    return runInRealTime(scheduler, (ms) => this.#cluster.advance(ms));
+  }
+
+  /** Pauses the run, without which the screens would keep drawing. */
+  pause(): void {
+    this.#perform('pause');
   }
 
   /** Crashes a running node, or restarts a crashed one. */

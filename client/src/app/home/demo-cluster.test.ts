@@ -21,7 +21,7 @@ afterEach(() => void vi.useRealTimers());
 
 it('elects a new leader when the first one crashes, and restarts the old leader as a follower', async () => {
   const demo = new DemoCluster();
-  expect(listNodesWithRole(demo, 'follower')).toHaveLength(4);
+  expect(listNodesWithRole(demo, 'follower')).toHaveLength(3);
   const [leader = ''] = listNodesWithRole(demo, 'leader');
   demo.play(scheduler);
 
@@ -35,13 +35,14 @@ it('elects a new leader when the first one crashes, and restarts the old leader 
   expect(listNodesWithRole(demo, 'follower')).toContain(leader);
 });
 
-it('advances while it is playing, and is paused otherwise', () => {
+it('advances while it is playing, and not after it has stopped', () => {
   const demo = new DemoCluster();
   const startMs = demo.displayed.nowMs();
   const stop = demo.play(scheduler);
   vi.advanceTimersByTime(800);
   expect(demo.displayed.status.value.paused).toBe(false);
   stop();
+  demo.pause();
   expect(demo.displayed.status.value.paused).toBe(true);
   vi.advanceTimersByTime(800);
   expect(demo.displayed.nowMs() - startMs).toBe(800);

@@ -1,0 +1,21 @@
+export const korean = {
+  title: '탭 하나가 노드 하나.',
+  challenge: '하나를 닫아 보세요.',
+  intro:
+    '혼자서 또는 친구와 함께, 실제 브라우저 탭으로 Raft, Paxos, PBFT를 실행합니다. 리더를 다운시키고, 네트워크를 나누고, 거짓말을 하면서 어디까지 버티는지 확인해 보세요.',
+  noAccount: '계정이 필요 없습니다.\n친구는 QR 코드로 참여합니다.',
+  learnAbout: '결과를 예측하고, 규칙을 꺼서 왜 필요한지 확인합니다.',
+  hostAbout: '그룹마다 휴대폰으로 클러스터를 하나씩 만듭니다.',
+  writeAbout: '내 코드가 실패하는 가장 짧은 실행을 찾아 줍니다.',
+  hostButton: '수업 열기',
+  hostAs: (name: string) => `방을 엽니다. 내 이름은 “${name}”이며, 방에서 바꿀 수 있습니다.`,
+  startCluster: '클러스터 시작',
+  startSimulated: '시뮬레이션 클러스터 시작',
+  learnAlone: '혼자 공부하기',
+  forTeachers: '선생님용:',
+  check: '네트워크 점검',
+  hostingAnchor: '#수업-열기',
+  staticSite:
+    '이 사이트에는 서버가 없어 클러스터를 시뮬레이션합니다. 함께 하는 수업은 선생님의 노트북에서 열리니, 수업의 QR 코드로 들어가세요.',
+  notLoaded: '이 부분을 불러오지 못했습니다. 새로고침해 보세요.',
+};

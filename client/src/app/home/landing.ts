@@ -1,0 +1,35 @@
+import { computed } from '@preact/signals';
+import { type Translation, withFallback } from '@quorate/runtime/util';
+import { type LanguageCode, language } from '../../ui/text/language.js';
+import { korean } from './landing.ko.js';
+
+const english = {
+  title: 'Every tab is a node.',
+  challenge: 'Close one.',
+  intro:
+    'Run Raft, Paxos or PBFT between real browser tabs, alone or with friends. Crash the leader, split the network, tell lies, and see what survives.',
+  noAccount: 'No account.\nFriends join by QR code.',
+  learnAbout: 'Predict, then switch a rule off and watch it fail.',
+  hostAbout: 'Tables of phones, each with its own cluster.',
+  writeAbout: 'Get the shortest run that breaks your code.',
+  hostButton: 'Host a class',
+  hostAs: (name: string) => `Opens a room under the name “${name}”. You can rename your tab there.`,
+  startCluster: 'Start a cluster',
+  startSimulated: 'Start a simulated cluster',
+  learnAlone: 'Learn on your own',
+  forTeachers: 'For teachers:',
+  check: 'Check the network',
+  hostingAnchor: '#host-a-class',
+  staticSite:
+    'This site has no server, so its clusters are simulated. A live class runs from the teacher’s laptop: to join one, scan its QR code.',
+  notLoaded: 'This part of the page did not load. Reload to try again.',
+};
+type LandingText = typeof english;
+
+/** Every language is bundled, because an invitation link must not download this text, nor the home page wait for a whole language. */
+const translations: { readonly [Code in LanguageCode]?: Translation<LandingText> } = {
+  ko: korean satisfies LandingText,
+};
+
+/** The text of the home page. */
+export const landingText = computed(() => withFallback(english, translations[language.value]));
