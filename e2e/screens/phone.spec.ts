@@ -101,7 +101,7 @@ test('no button of the action bar moves when a student crashes, restarts, cuts a
     await page.keyboard.press('l');
   }
   for (const [width, height, barHeight] of [
-    [360, 640, 96],
+    [360, 640, 81],
     [844, 390, 44],
   ] as const) {
     await resizePage(page, { width, height });

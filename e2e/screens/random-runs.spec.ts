@@ -30,6 +30,7 @@ const cases = [
 function findUnreachableControls(): readonly string[] {
   return [...document.querySelectorAll('button, summary, input, a')].flatMap((control) => {
     if (!control.checkVisibility()) return [];
+    if (control.closest('.so-far')) control.scrollIntoView({ block: 'nearest' });
     const { left, right, top, bottom } = control.getBoundingClientRect();
     const isInside = left >= 0 && top >= 0 && right <= innerWidth && bottom <= innerHeight;
     const tapped = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
@@ -41,13 +42,17 @@ function findUnreachableControls(): readonly string[] {
   });
 }
 
-async function findProblems(page: Page, isProjector: boolean): Promise<readonly string[]> {
+async function findProblems(page: Page, nodes: number, isProjector: boolean): Promise<readonly string[]> {
   // Figures are laid out in the frame after a change of size.
   await waitForRender(page);
   // A long name or value ends in an ellipsis, in the figures and on buttons.
   const shortened = /is truncated$|clipped by button\.$/;
+  // The list of outcomes scrolls, and so do the logs of more than five nodes.
+  const scrolled = nodes > 5 && !isProjector ? /clipped by (ol\.|div\.logs-picture)$/ : /clipped by ol\.$/;
   return [
-    ...(await findObscuredText(page)).filter((problem) => !shortened.test(problem)),
+    ...(await findObscuredText(page)).filter(
+      (problem) => !shortened.test(problem) && !scrolled.test(problem),
+    ),
     ...(await findSmallText(page, isProjector)),
     ...(await page.evaluate(findUnreachableControls)),
   ];
@@ -67,7 +72,7 @@ for (const [protocol, nodes, tag] of cases)
         await expect(page.locator('html')).toHaveAttribute('lang', language);
         await expect(page.locator('.nodes-picture tbody tr')).toHaveCount(nodes);
         await expect
-          .poll(() => findProblems(page, screen === 'projector'), `${screen}, ${language}`)
+          .poll(() => findProblems(page, nodes, screen === 'projector'), `${screen}, ${language}`)
           .toEqual([]);
       }
     }

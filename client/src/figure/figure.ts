@@ -9,6 +9,8 @@ export type Panel = {
   readonly minSize: Size;
   /** Present if the actors were placed by hand. */
   readonly places?: Places;
+  /** Returns a string that changes whenever the drawing does, so that a live view can skip the others. */
+  getContentKey?(): string;
   draw(box: Box): readonly Shape[];
 };
 

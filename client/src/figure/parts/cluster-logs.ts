@@ -60,7 +60,8 @@ export function measureOptionalHeight(count: number): number {
  * its older entries keep only their colours. The nodes that do not fit share the last row.
  */
 export function clusterLogs({ rows: given, leader, heading, columns }: ClusterLogs): Panel {
-  const { rows, getLabel } = foldConfigurations(given);
+  const cached = given.map(cacheCells);
+  const { rows, getLabel } = foldConfigurations(cached);
   const hasProgress = rows.some(({ progress }) => progress !== undefined);
   const draw = (box: Box) => {
     const available = box.width - nameWidth - 2;
@@ -98,7 +99,22 @@ export function clusterLogs({ rows: given, leader, heading, columns }: ClusterLo
       legend: null,
     }).draw(box);
   };
-  return { minSize: { width: 220, height: measureClusterLogs(rows.length) }, draw };
+  const getContentKey = (): string => {
+    const indexes = listLastIndexes(Math.max(findLastColumn(cached), columns?.length ?? 0));
+    return JSON.stringify([leader, heading, columns, cached, cached.map((row) => indexes.map(row.getCell))]);
+  };
+  return { minSize: { width: 220, height: measureClusterLogs(rows.length) }, getContentKey, draw };
+}
+
+/** The layout reads each cell several times, and a protocol may search its log to describe one. */
+function cacheCells<Row extends LogSource>(row: Row): Row {
+  const cells = new Map<number, LogCell>();
+  const getCell = (index: number): LogCell => {
+    const cell = cells.get(index) ?? row.getCell(index);
+    cells.set(index, cell);
+    return cell;
+  };
+  return { ...row, getCell };
 }
 
 /** Explains the marks of the leader's matchIndex and nextIndex, at the right edge of the box. */

@@ -309,3 +309,16 @@ test.each([
   const label = shapes.filter((shape) => shape.type === 'text').find(({ text }) => text.endsWith('no-op'));
   expect(label && from && to && measureDistance(label, from, to)).toBeLessThan(cardHeight / 3);
 });
+
+test('changes the content key of the logs with a cell or a mark, and not otherwise', () => {
+  const getKey = (isCommitted: boolean, next: number) => {
+    const row = {
+      name: 'Ada',
+      length: 1,
+      getCell: () => ({ text: 'tea', isCommitted }),
+      progress: { match: 0, next },
+    };
+    return clusterLogs({ heading: '', rows: [row] }).getContentKey?.();
+  };
+  expect(new Set([getKey(false, 1), getKey(false, 1), getKey(true, 1), getKey(false, 2)]).size).toBe(3);
+});

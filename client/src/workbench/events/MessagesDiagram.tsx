@@ -5,7 +5,7 @@ import type { TimedEvent } from '../../figure/parts/sequence-order.js';
 import { measureSequenceStrip, sequenceStrip } from '../../figure/parts/sequence-strip.js';
 import { fontSize } from '../../figure/shapes.js';
 import { formatSideHeight, sideFigureWidth } from '../picture/LogsPicture.js';
-import { usePicture } from '../picture/use-picture.js';
+import { useSharedPicture } from '../picture/use-picture.js';
 import { getRunProtocolText } from '../run-protocol.js';
 import { useStores } from '../stores/index.js';
 import { getTimeline } from '../stores/timeline.js';
@@ -19,7 +19,7 @@ const maxLanes = 9;
 export function MessagesDiagram({ isSelectable = false }: { readonly isSelectable?: boolean }) {
   const stores = useStores();
   const { cluster, viewStore, selection } = stores;
-  const { actors, toArrow, state } = usePicture();
+  const { actors, toArrow, state } = useSharedPicture();
   const text = messagesText.value;
   const jump = getTimeline(stores).jumpedTo.value;
   const rank = ({ id, isSelf }: (typeof actors)[number]): number => Number(!isSelf && id !== jump?.node);
@@ -38,6 +38,7 @@ export function MessagesDiagram({ isSelectable = false }: { readonly isSelectabl
   const events = [...listLaneEvents(state, scope, getRunProtocolText(cluster)), ...marks];
   const { uncommitted, committed, proposals } = state.narration;
   const { min, max } = measureSequenceStrip(lanes.length);
+  const preferredSize = useMemo(() => ({ width: sideFigureWidth, height: max }), [max]);
   // Most updates of the state only add heartbeats, and must not draw the diagram again.
   const figure = useMemo(() => {
     const getFigure = (): Figure => [
@@ -47,7 +48,7 @@ export function MessagesDiagram({ isSelectable = false }: { readonly isSelectabl
       <FigureView
         getFigure={getFigure}
         label={text.diagram}
-        preferredSize={{ width: sideFigureWidth, height: max }}
+        preferredSize={preferredSize}
         onSelect={isSelectable ? (subject, anchor) => selection.openMenu(subject, anchor) : undefined}
       />
     );

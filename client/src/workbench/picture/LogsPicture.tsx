@@ -5,7 +5,7 @@ import { measureOptionalHeight } from '../../figure/parts/cluster-logs.js';
 import { logRowHeight } from '../../figure/parts/logs.js';
 import { fontSize } from '../../figure/shapes.js';
 import { pictureText } from '../text.js';
-import { type Picture, usePicture } from './use-picture.js';
+import { type Picture, useSharedPicture } from './use-picture.js';
 import './logs-picture.css';
 
 /** The width, in figure units, beyond which the logs and the sequence diagram are magnified. */
@@ -21,12 +21,18 @@ export function formatSideHeight(height: number): string {
 
 /** Draws the nodes' logs, or the given table in their place. */
 export function LogsPicture({ table }: { readonly table?: Panel | undefined }) {
-  const picture = usePicture();
+  const picture = useSharedPicture();
   const panel = table ?? picture.drawLogs();
   const rowCount = table === undefined ? picture.rows.length : 0;
   const height = panel.minSize.height + 1;
   const roomyHeight = height + measureOptionalHeight(rowCount);
   const preferredSize = useMemo(() => ({ width: sideFigureWidth, height: roomyHeight }), [roomyHeight]);
+  const label = pictureText.value.logs;
+  // Most updates of the state only restart timers, and must not draw the logs again.
+  const figure = useMemo(
+    () => <FigureView getFigure={() => [panel]} label={label} preferredSize={preferredSize} />,
+    [panel.getContentKey?.() ?? panel, label, preferredSize],
+  );
   const style = {
     '--all-rows': `${height / fontSize}em`,
     '--visible-rows': `${(height - Math.max(0, rowCount - minVisibleRows) * logRowHeight) / fontSize}em`,
@@ -34,9 +40,7 @@ export function LogsPicture({ table }: { readonly table?: Panel | undefined }) {
   };
   return (
     <div class="logs-picture" style={style}>
-      <div aria-hidden="true">
-        <FigureView getFigure={() => [panel]} label={pictureText.value.logs} preferredSize={preferredSize} />
-      </div>
+      <div aria-hidden="true">{figure}</div>
       {table === undefined && <ProgressDescription rows={picture.rows} />}
     </div>
   );

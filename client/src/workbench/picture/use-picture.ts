@@ -1,3 +1,4 @@
+import { computed, type ReadonlySignal } from '@preact/signals';
 import { getOwn } from '@quorate/protocols/core';
 import { slowMotionTransitMs } from '@quorate/runtime';
 import { createContext } from 'preact';
@@ -51,6 +52,17 @@ export function toStartingMember(name: string, tab?: NodeInfo): Member {
 /** Returns the picture of the displayed run. */
 export function usePicture(): Picture {
   return getPicture(useStores(), useContext(StartingMembers));
+}
+
+const sharedPictures = new WeakMap<Stores, ReadonlySignal<Picture>>();
+
+/** Returns the picture as of the last change of the state. The views that do not follow the clock share it. */
+export function useSharedPicture(): Picture {
+  const [stores, starting] = [useStores(), useContext(StartingMembers)];
+  if (starting !== undefined) return getPicture(stores, starting);
+  const picture = sharedPictures.get(stores) ?? computed(() => getPicture(stores));
+  sharedPictures.set(stores, picture);
+  return picture.value;
 }
 
 export type Picture = ReturnType<typeof getPicture>;
