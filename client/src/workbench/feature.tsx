@@ -51,8 +51,8 @@ type SlotProps = {
   /** Extra options shown below the lobby's protocol selector. */
   startOptions: NoProps;
 
-  /** Inline content after the headline's reason. */
-  afterReason: NoProps;
+  /** Inline content after a reason that is about a lie or a violation. */
+  afterLie: NoProps;
   /** Controls beside the sentence of the cluster screen. */
   headlineControls: NoProps;
   /** What to try next: above the action bar on a phone, and above the logs on a laptop. */
@@ -85,6 +85,8 @@ type SlotContent<Name extends SlotName> = (stores: Stores, props: SlotProps[Name
 /** A sentence about the state of the run, with its explanation. */
 export type HeadlineText = ExplainedSentence & {
   readonly isViolation?: boolean;
+  /** True if the reason says what a Byzantine node has sent. */
+  readonly isAboutLie?: boolean;
   /** True if the page lacks the reports for a sentence. `why` then says whose, if that is known. */
   readonly isWaiting?: boolean;
 };

@@ -204,15 +204,8 @@ const byzantineReasons: Claims = {
   'It stalled until a view change, which # faulty nodes could have blocked': (clause) =>
     clause.n === countFaulty(clause.real) && hasWaitedForElection(clause),
   'A new leader took over after a timeout': (clause) => hasWaitedForElection(clause),
-  'A misled backup copies the result': ({ real }) => {
-    const accepted = real.listEvents('proposed');
-    return accepted.some((one) =>
-      accepted.some(
-        ({ epoch, sequence, digest }) =>
-          epoch === one.epoch && sequence === one.sequence && digest !== one.digest,
-      ),
-    );
-  },
+  'Only one could get # votes': (clause) =>
+    clause.n === clause.real.quorum && !clause.real.hasDiverged && !hasNeededViewChange(clause),
   'A correct node never sends conflicting messages \\(equivocation\\)|Which node is it\\?': ({ real }) =>
     real.nodes.some(({ wasByzantine }) => wasByzantine),
 };

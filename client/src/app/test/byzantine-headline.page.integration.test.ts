@@ -3,6 +3,7 @@ import { openPhones } from '../../../testing/live/phones.js';
 import { stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { performAction } from '../../workbench/actions/action.js';
 import { adoptStrategy, followProtocol, listBehaviours } from '../../workbench/byzantine/actions.js';
+import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { getClusterMembers } from '../../workbench/members.js';
 import { getPicture } from '../../workbench/picture/use-picture.js';
 import { dismissViolation } from '../../workbench/safety/describe-violation.js';
@@ -10,7 +11,7 @@ import { dismissViolation } from '../../workbench/safety/describe-violation.js';
 beforeEach(() => stubBrowser());
 
 test.each([
-  ['leader', 'equivocating', /sent (?=.*an empty no-op to).*“tea” to .*A misled backup/],
+  ['leader', 'equivocating', /sent (?=.*an empty no-op to).*“tea” to .*Only one could get 3 votes/],
   ['student', 'equivocating', /sent a vote (?=.*for an empty no-op to).*for “tea” to /],
   ['student', 'forge-votes', /fail the signature check/],
   ['student', 'silent', /no votes\. 3 of 4 matching votes are enough/],
@@ -115,6 +116,8 @@ test.each([
     other.stores.commands.sendMessage('tea');
     await pass(protocol === 'pbft' ? 300_000 : 15_000);
     for (const { explain } of phones) expect(explain()).toMatch(lie);
+    const { isAboutLie, isViolation } = chooseHeadline(other.stores) ?? {};
+    expect(protocol === 'pbft' ? isAboutLie : isViolation).toBe(true);
   },
 );
 

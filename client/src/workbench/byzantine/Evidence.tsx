@@ -11,7 +11,6 @@ import { Button } from '../../ui/Button.js';
 import { saveJson } from '../../ui/platform/save.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
-import { listAnnouncements } from '../announcements.js';
 import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from '../safety/displayed-safety.js';
 import { useCluster, useRoster, useStores, useViewStore } from '../stores/index.js';
 import { describeDigest } from './causes.js';
@@ -211,14 +210,13 @@ export function EvidenceBanner() {
   );
 }
 
-/** Opens the signed proof against a node that is still known to lie. Proof against a secret one would reveal it. */
+/** Opens the signed proof against the nodes that are known to lie. Proof against a secret one would reveal it. */
 export function ProofButton() {
   const stores = useStores();
   const { kind, nodes } = getAccusedNodesAtDisplayedTime(stores);
-  const isLying = listAnnouncements(stores).some(({ node, ended }) => !ended && nodes.includes(node));
   if (
     kind !== 'signed' ||
-    !isLying ||
+    nodes.length === 0 ||
     !describeAccusedNodes(stores).isRevealed ||
     stores.navigation.isProjector
   )

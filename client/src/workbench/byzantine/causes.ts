@@ -39,7 +39,7 @@ export function listByzantineCauses(stores: Stores, run: NarratedRun): readonly 
   const seenMs = Math.max(...active.map((each) => each.seenMs));
   const missing = countMissingColluders(stores, run);
   const withholding = listWithholding(run, active, missing <= 0);
-  const explain = (progress: Progress | null): Partial<ExplainedSentence> => {
+  const explain: Cause['explain'] = (progress) => {
     if (
       isAlike &&
       shown.strategy === 'colluding' &&
@@ -51,9 +51,9 @@ export function listByzantineCauses(stores: Stores, run: NarratedRun): readonly 
     const submittedMs = findLatestSubmission(run.state.narration)?.seenMs ?? Number.NEGATIVE_INFINITY;
     if (progress?.stage === 'idle' && submittedMs < seenMs)
       return { text: '', why: describeNextStep(stores, run, shown) };
-    return progress === null
-      ? {}
-      : explainAttack(stores, run, progress, { ...shown, nodes, withholding, submittedMs });
+    if (progress === null) return {};
+    const attack = explainAttack(stores, run, progress, { ...shown, nodes, withholding, submittedMs });
+    return { ...attack, isAboutLie: attack.why !== undefined && shown.strategy !== 'silent' };
   };
   const sentence = text.active[isAlike ? shown.strategy : 'manual'](listNames(run, nodes));
   return [...ended, { text: sentence, seenMs, isFault: true, withholding, explain }];
@@ -180,7 +180,7 @@ function explainAttack(
     if (awaitedLeader === undefined) {
       const hasMisled = conflict !== null && isLeading(run, node);
       return {
-        why: joinSentences(effect, text.tolerated(needed, voters.length), hasMisled ? text.catchesUp : ''),
+        why: joinSentences(effect, hasMisled ? text.onlyOne(needed) : text.tolerated(needed, voters.length)),
       };
     }
     return {

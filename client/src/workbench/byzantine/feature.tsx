@@ -9,7 +9,7 @@ import { EvidenceBanner, EvidenceList, ProofButton } from './Evidence.js';
 export const byzantine: Feature = {
   slots: {
     dialog: (_, { name }) => name === 'evidence' && <EvidenceList />,
-    afterReason: () => <ProofButton />,
+    afterLie: () => <ProofButton />,
     aboveInvariants: () => <EvidenceBanner />,
     nodeFaults: (stores, { member }) =>
       isRunActive(stores.cluster) && canMakeByzantine(stores, member) && <ByzantineSubmenu member={member} />,

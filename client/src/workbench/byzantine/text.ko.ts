@@ -107,7 +107,7 @@ export const behaviour: typeof behaviourText.value = {
   forged: '위조한 표는 서명 검사에서 걸러지지만, 위조한 노드 자신의 표는 유효합니다.',
   unknown: '다른 요청',
   tolerated: (needed, of) => `${of}표 중 ${needed}표만 일치하면 됩니다.`,
-  catchesUp: '다른 값을 받은 백업은 커밋된 결과를 가져옵니다.',
+  onlyOne: (needed) => `${needed}표는 한쪽만 얻을 수 있습니다.`,
   replaced: '타임아웃 뒤 새 리더가 이어받았습니다.',
   stalled: (primary) => `멈춰 있다가 뷰 변경으로 ${subject(primary)} 프라이머리가 된 뒤에 커밋되었습니다.`,
   rescued: (faulty) => `뷰 변경 뒤에야 커밋되었고, 장애 노드 ${faulty}개면 그마저 막을 수 있었습니다.`,

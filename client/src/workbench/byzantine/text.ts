@@ -127,7 +127,7 @@ export const behaviourText = defineText('behaviour', {
   forged: 'Forged votes fail the signature check, but the forger’s own vote counts.',
   unknown: 'another request',
   tolerated: (needed: number, of: number) => `${needed} of ${of} matching votes are enough.`,
-  catchesUp: 'A misled backup copies the result.',
+  onlyOne: (needed: number) => `Only one could get ${needed} votes.`,
   replaced: 'A new leader took over after a timeout.',
   stalled: (primary: string) => `It stalled until a view change made ${primary} the primary.`,
   rescued: (faulty: number) =>

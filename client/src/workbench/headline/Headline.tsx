@@ -50,7 +50,7 @@ export function Headline({ replacement }: { readonly replacement?: string | unde
         {/* The reason may contain a countdown, so it is announced only together with a new sentence. */}
         <p aria-live="off">
           <Sentence text={why} quote={(word) => markValue(word, word)} />
-          {why !== '' && <Slot name="afterReason" />}
+          {(isViolation || (headline?.isAboutLie && !isReplaced)) && <Slot name="afterLie" />}
         </p>
       </div>
       {isViolation && <ViolationButtons />}

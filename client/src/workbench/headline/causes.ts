@@ -24,7 +24,9 @@ export type Cause = {
   readonly returned?: readonly NodeId[];
   readonly withholding?: readonly NodeId[];
   /** Returns what replaces the protocol's own sentence or reason. `progress` is null while it is unknown. */
-  readonly explain?: (progress: Progress | null) => Partial<ExplainedSentence>;
+  readonly explain?: (
+    progress: Progress | null,
+  ) => Partial<ExplainedSentence> & { readonly isAboutLie?: boolean };
 };
 
 type Outage = Pick<Cause, 'seenMs'> & {

@@ -101,11 +101,12 @@ function narrateEpisode(stores: Stores, run: NarratedRun): HeadlineText | null {
   const isHeldUp = ['working', 'blocked', 'electing', 'catching-up'].includes(progress?.stage ?? '');
   const { explain } =
     (isHeldUp && !cause.explain && causes.find((each) => each.isFault && each.explain)) || cause;
-  const { text = '', why = '' } = { ...progress, ...explain?.(progress) };
+  const { text = '', why = '', isAboutLie = false } = { ...progress, ...explain?.(progress) };
   const isUnharmed = cause.isFault && progress?.stage === 'decided';
   return {
     text: isUnharmed ? narrationText.value.despite(cause.text, text) : joinSentences(cause.text, text),
     why,
+    ...(isAboutLie && { isAboutLie }),
   };
 }
 
