@@ -20,7 +20,7 @@ export const figure: typeof figureText.value = {
     prepares: () => 'PREPARE',
     commits: () => 'COMMIT',
   },
-  tally: (count, needed, noun) => `${noun} ${count}/${needed}`,
+  tally: (count, needed, noun) => (count > needed ? `${noun} ${count}` : `${noun} ${count}/${needed}`),
   fraction: (count, needed, noun) => `${noun} ${count}/${needed}`,
   index: '인덱스',
   knownCommitted: '채운 칸: 커밋 확인됨',

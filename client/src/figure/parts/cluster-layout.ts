@@ -1,4 +1,4 @@
-import { type Box, centreBox, getCentre, type Point, type Size } from '../shapes.js';
+import { type Box, centreBox, getCentre, interpolate, type Point, type Size } from '../shapes.js';
 import { measureCardHeight } from './card.js';
 
 /* The layout depends only on the number of nodes and the panel's size, so nodes never move. */
@@ -24,6 +24,8 @@ function defineLevel(width: number, rowCount: number, minGap: number, extraHeigh
 
 /** The levels of detail, highest first. */
 const levels: readonly DetailLevel[] = [
+  defineLevel(156, 3, 50, 5),
+  defineLevel(128, 3, 30),
   defineLevel(190, 2, 110, 9),
   defineLevel(156, 2, 70, 7),
   defineLevel(136, 2, 56, 5),
@@ -64,19 +66,19 @@ const polygons: readonly (readonly (readonly [x: number, y: number])[])[] = [
   ],
 ];
 /** A larger panel leaves a margin, so that the cards stay a group. */
-const maxSize = { width: 620, height: 400 };
+const maxSize = { width: 530, height: 340 };
 /** Leaves space for the cards' borders. */
 const inset = 2;
-const ringSampleCount = 360;
+const ringSampleCount = 72;
 
 /** Returns the most detailed layout of `count` nodes that fits a panel. */
-export function layOutCluster(count: number, panel: Box): ClusterLayout {
+export function layOutCluster(count: number, panel: Box, maxRowCount: number): ClusterLayout {
   const limit = count < polygons.length ? maxSize : panel;
   const area = centreBox(getCentre(panel), {
     width: Math.min(panel.width, limit.width) - 2 * inset,
     height: Math.min(panel.height, limit.height) - 2 * inset,
   });
-  for (const level of levels) {
+  for (const level of levels.filter(({ rowCount }) => (rowCount ?? 0) <= maxRowCount)) {
     const layout = arrange(count, area, level);
     if (level.width <= area.width && level.height <= area.height && layout.gap >= level.minGap) return layout;
   }
@@ -129,8 +131,10 @@ function placeOnRing(count: number, range: Size, { width, height, minGap }: Deta
     return { point, along: length };
   });
   return Array.from({ length: count }, (_, i) => {
-    const sample = samples.find(({ along }) => along >= (length * i) / count);
-    return sample?.point ?? previous;
+    const along = (length * i) / count;
+    const next = samples.findIndex((sample) => sample.along > along);
+    const [a, b] = [samples[next - 1], samples[next]];
+    return a && b ? interpolate(a.point, b.point, (along - a.along) / (b.along - a.along)) : previous;
   });
 }
 

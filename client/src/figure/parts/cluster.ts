@@ -1,5 +1,14 @@
 import type { Panel, Places } from '../figure.js';
-import { type Box, centreBox, clamp, drawText, getCentre, lineHeight, type Shape } from '../shapes.js';
+import {
+  type Box,
+  centreBox,
+  clamp,
+  drawBox,
+  drawText,
+  getCentre,
+  lineHeight,
+  type Shape,
+} from '../shapes.js';
 import { figureText } from '../text.js';
 import type { Actor } from './actor.js';
 import { drawCard, drawClient, drawMark, measureClient } from './card.js';
@@ -18,15 +27,17 @@ export type ClusterSpec = Pick<Traffic, 'arrows' | 'links'> & {
   readonly actors: readonly ClusterActor[];
   /** Where the actors were drawn before. If it includes them all, each takes a nearby place. */
   readonly places?: Places | undefined;
+  /** Gives the value a row of its own if there is space, because no log repeats it. */
+  readonly hasValueRow?: boolean;
 };
 
 /** The height of a button for a finger. */
 const touchSize = 44;
 
 /** Returns a panel that places any number of nodes itself, and drops detail until they fit. */
-export function cluster({ actors, places, ...traffic }: ClusterSpec): Panel {
+export function cluster({ actors, places, hasValueRow, ...traffic }: ClusterSpec): Panel {
   const draw = (panel: Box) => {
-    const layout = layOutCluster(actors.length, panel);
+    const layout = layOutCluster(actors.length, panel, hasValueRow ? 3 : 2);
     const given = actors
       .flatMap(({ id }) => places?.get(id) ?? [])
       .map(({ x, y }) => ({ x: panel.x + x * panel.width, y: panel.y + y * panel.height }));
@@ -51,7 +62,7 @@ function drawNode(
   otherNames: readonly string[],
   panel: Box,
 ): readonly Shape[] {
-  if (rowCount === null) return [...drawMark(actor, box), ...(actor.isSelf ? [drawYou(box, panel)] : [])];
+  if (rowCount === null) return [...drawMark(actor, box), ...(actor.isSelf ? drawYou(box, panel) : [])];
   if (actor.isClient && rowCount > 0) {
     const client = { ...actor, name: figureText.value.ownClient };
     return drawClient(client, centreBox(getCentre(box), measureClient(client, [])), []);
@@ -77,12 +88,12 @@ function drawNode(
   );
 }
 
-/** Labels the viewer's mark, on the inside of the ring. */
-function drawYou(box: Box, panel: Box): Shape {
+/** Frames the viewer's mark, and labels it on the inside of the ring. */
+function drawYou(box: Box, panel: Box): readonly Shape[] {
   const [own, middle] = [getCentre(box), getCentre(panel)];
   const angle = Math.atan2((middle.y - own.y) / panel.height, (middle.x - own.x) / panel.width);
-  const at = { x: own.x + 34 * Math.cos(angle), y: own.y + (lineHeight + 6) * Math.sin(angle) };
-  return drawText(figureText.value.you, at, { isBold: true });
+  const at = { x: own.x + 30 * Math.cos(angle), y: own.y + (lineHeight + 5) * Math.sin(angle) };
+  return [drawBox(box, 'thick', 'plain', 3), drawText(figureText.value.you, at, { isBold: true })];
 }
 
 /** Extends a small card's button into the gap around it. */

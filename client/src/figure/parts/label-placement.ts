@@ -21,7 +21,7 @@ export type Route = {
 };
 
 /** A position for a label. Its `cost` is roughly the area that it hides. */
-type Candidate = { readonly route: Route; readonly box: Box; readonly cost: number };
+type Candidate = { readonly route: Route; readonly arrow: Arrow; readonly box: Box; readonly cost: number };
 
 /** Positions along an arrow, best first. */
 const fractions = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
@@ -44,7 +44,7 @@ export function drawLabels(
 ): readonly Shape[] {
   const chosen: Candidate[] = [];
   const strokes = new Map(routes.map((route) => [route, sampleRoute(route)]));
-  const findBest = (among: readonly Route[]): Candidate | undefined => {
+  const findBest = (among: readonly Route[], shorten = (arrow: Arrow) => arrow): Candidate | undefined => {
     const taken = [...obstacles, ...chosen.map(({ box }) => box)];
     let best: Candidate | undefined;
     for (const route of among) {
@@ -52,12 +52,17 @@ export function drawLabels(
       const lines = [...strokes].flatMap(([other, boxes]) =>
         other === route ? boxes.toSpliced(2, boxes.length - 5) : boxes,
       );
-      for (const [rank, box] of listPositions(route, bounds).entries()) {
+      const arrow = shorten(route.arrow);
+      for (const [rank, box] of listPositions(
+        { ...route, arrow },
+        bounds,
+        mayOmit ? [] : clearances,
+      ).entries()) {
         if (best !== undefined && best.cost <= rank / 2) break;
         const covered = sumOverlaps(box, taken);
         if (mayOmit && (covered > 0 || isMisleading(box, route, routes))) continue;
         const cost = rank / 2 + 10 * covered + sumOverlaps(box, lines);
-        if (best === undefined || cost < best.cost) best = { route, box, cost };
+        if (best === undefined || cost < best.cost) best = { route, arrow, box, cost };
       }
     }
     return best;
@@ -65,14 +70,20 @@ export function drawLabels(
   const texts = [...new Set(routes.map(getText))].filter((text) => text !== '');
   const groups = texts.map((text) => routes.filter((route) => getText(route) === text));
   for (const group of groups.toSorted((a, b) => a.length - b.length)) {
-    const best = findBest(group.slice(0, 2 * maxRepeats));
+    const tried = group.slice(0, 2 * maxRepeats);
+    const best = findBest(tried) ?? findBest(tried, dropValue);
     if (best !== undefined) chosen.push(best);
   }
   for (const route of groups.filter(({ length }) => length <= maxRepeats).flat()) {
     const best = chosen.some((each) => each.route === route) ? undefined : findBest([route]);
     if (best !== undefined && best.cost <= maxRepeatCost) chosen.push(best);
   }
-  return chosen.flatMap(({ route, box }) => drawLabel(route.arrow, box));
+  return chosen.flatMap(({ arrow, box }) => drawLabel(arrow, box));
+}
+
+/** A label such as "Append #2, tea" can lose its value, because its colour repeats that. A fault keeps its label. */
+function dropValue(arrow: Arrow): Arrow {
+  return typeof arrow.tone === 'number' ? { ...arrow, label: arrow.label?.split(', ')[0] } : arrow;
 }
 
 function getText({ arrow }: Route): string {
@@ -90,7 +101,11 @@ function isMisleading(box: Box, own: Route, routes: readonly Route[]): boolean {
  * Returns positions on an arrow, touching it and, as a last resort, clear of the cards at its ends. One of two parallel
  * arrows prefers its outer side.
  */
-function listPositions({ arrow, from, to, offset }: Route, bounds: Box): readonly Box[] {
+function listPositions(
+  { arrow, from, to, offset }: Route,
+  bounds: Box,
+  extras: readonly number[],
+): readonly Box[] {
   const size = measureLabel(listLabelLines(arrow));
   const direction = getDirection(from, to);
   const distance = (Math.abs(direction.y) * size.width + Math.abs(direction.x) * size.height) / 2;
@@ -104,7 +119,7 @@ function listPositions({ arrow, from, to, offset }: Route, bounds: Box): readonl
       fractions.map((at) => place(at, side * distance)),
     ),
     ...[...sides, ...(offset === 0 ? [] : [-Math.sign(offset)])].flatMap((side) =>
-      clearances.map((extra) => place(0.5, side * (distance + extra))),
+      extras.map((extra) => place(0.5, side * (distance + extra))),
     ),
   ];
 }

@@ -30,7 +30,7 @@ const sampleCount = 24;
 
 /**
  * Draws the messages that travel without an arrow. Each is a dot, or a label if that can move without covering an
- * obstacle or another label. Of many equal messages, only one has a label.
+ * obstacle or another label. Of many equal messages, and of heartbeats, only one has a label.
  */
 export function drawTravellers(
   routes: readonly Route[],
@@ -40,13 +40,18 @@ export function drawTravellers(
   const labelled = routes.filter(({ arrow }) => arrow.travelsAs === 'label' && arrow.label !== undefined);
   const groups = [...new Set(labelled.map(({ arrow }) => arrow.label))]
     .map((label) => labelled.filter(({ arrow }) => arrow.label === label))
-    .toSorted((a, b) => a.length - b.length)
+    .toSorted((a, b) => b.length - a.length)
     .map((group) => listTracks(group, obstacles, bounds));
   const chosen: Track[] = [];
-  const isFree = (track: Track): boolean => chosen.every((other) => !doCollide(track, other));
+  const isFree = (track: Track): boolean =>
+    chosen.every((other) => other.route !== track.route && !doCollide(track, other));
   for (const tracks of groups) chosen.push(...tracks.filter(isFree).slice(0, 1));
-  for (const track of groups.filter(({ length }) => length <= maxRepeats).flat())
-    if (isFree(track)) chosen.push(track);
+  for (const { route, label } of [...chosen].filter((each) => !each.route.arrow.isFaint)) {
+    const equal = groups
+      .flat()
+      .filter((each) => each.label === label && each.route.arrow.label === route.arrow.label);
+    for (const track of equal.length > maxRepeats ? [] : equal) if (isFree(track)) chosen.push(track);
+  }
   return routes.flatMap((route) => {
     const { id, travelsAs, during, tone = 'muted', tracked, isFaint = false } = route.arrow;
     if (travelsAs === undefined || during === undefined) return [];
@@ -57,18 +62,17 @@ export function drawTravellers(
   });
 }
 
-/** Returns the tracks of equal messages, longest first. If the label fits none, it loses what follows its comma. */
+/** Returns the tracks of equal messages, longest first: those of the whole label, and then those of its part before a comma. */
 function listTracks(group: readonly Route[], obstacles: readonly Box[], bounds: Box): readonly Track[] {
   const whole = redact(group[0]?.arrow.label ?? '');
   const measure = ({ from, to }: Track): number => Math.round(Math.hypot(to.x - from.x, to.y - from.y));
-  for (const label of new Set([whole, whole.split(', ')[0] ?? whole])) {
-    const tracks = group
+  return [...new Set([whole, whole.split(', ')[0] ?? whole])].flatMap((label) =>
+    group
       .slice(0, maxTries)
       .flatMap((route) => findTrack(route, label, obstacles, bounds) ?? [])
-      .filter((track) => measure(track) >= minTrackLength);
-    if (tracks.length > 0) return tracks.toSorted((a, b) => measure(b) - measure(a));
-  }
-  return [];
+      .filter((track) => measure(track) >= minTrackLength)
+      .toSorted((a, b) => measure(b) - measure(a)),
+  );
 }
 
 /** Returns the free stretch around the middle of a route. */

@@ -1,11 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import { useContext, useEffect, useRef } from 'preact/hooks';
 import { canControl, getProtocolKind, isRunActive } from '../../cluster/cluster.js';
+import { getToneFill } from '../../figure/ShapeView.js';
 import { getValueTone } from '../../figure/value-tone.js';
 import { Button } from '../../ui/Button.js';
 import { Menu } from '../../ui/Menu.js';
 import { redact } from '../../ui/redaction/redact.js';
-import { getEpochColourCssVar } from '../../ui/theme.js';
 import { Slot } from '../feature.js';
 import { findWaitingCommand } from '../headline/own-command.js';
 import { crashOrRestart, cutOrRestoreLinks } from '../inspector/actions.js';
@@ -107,7 +107,7 @@ export function SubmitButtons() {
 /** A value in its colour. */
 export function ValueLabel({ value }: { readonly value: string }) {
   return (
-    <span class="value-label clip" style={{ '--value': getEpochColourCssVar(getValueTone(value)) }}>
+    <span class="value-label clip" style={{ '--value': getToneFill(getValueTone(value)).fill }}>
       {redact(value)}
     </span>
   );

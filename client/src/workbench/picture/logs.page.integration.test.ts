@@ -9,7 +9,7 @@ import { getPicture } from './use-picture.js';
 beforeEach(() => stubBrowser());
 
 test.each(['pbft', 'raft', 'zab', 'multi-paxos', 'best-effort', 'reliable'])(
-  '%s: the logs mark a violation, and the discs show the same two values',
+  '%s: the logs mark a violation, and the cards show the same two values',
   async (protocol) => {
     const { leader, student, other, pass } = await openPhones(protocol, 1 / 4);
     leader.stores.commands.sendMessage('pizza');

@@ -54,10 +54,13 @@ export function drawAllNodes(nodes: readonly NamedNode[], arrows: readonly Arrow
     ...node,
     tone: findValueTone(node.value),
     role: { text: role },
-    // Beside logs, there is space for only one of the two lines.
+    // Above logs, the second row is the value's.
     status: { text: node.log === undefined ? status : '' },
   }));
-  return addLogs(cluster({ actors, arrows }), nodes);
+  return addLogs(
+    cluster({ actors, arrows, hasValueRow: nodes.every(({ log }) => log === undefined) }),
+    nodes,
+  );
 }
 
 function addLogs(panel: Panel, nodes: readonly NamedNode[]): Figure {

@@ -123,7 +123,7 @@ function GroupRow({ activity, group, status }: GroupRowProps & { readonly status
   );
 }
 
-/** One disc for each member: filled for a voter, ringed for the leader, outlined for a client, and grey if the node is not up. */
+/** One small tab for each member. The leader's is filled, a client's has no strip, and that of a node that is not up is struck out. */
 function Nodes({ group: { members, report, isReporting } }: Pick<GroupRowProps, 'group'>) {
   const room = useRoom();
   const run = report?.run ?? null;

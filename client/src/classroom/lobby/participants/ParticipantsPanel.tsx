@@ -127,7 +127,7 @@ type NodeTileProps = {
   readonly children: ComponentChildren;
 };
 
-/** A node before a run starts: a disc with its initial, which is filled for a voter, and its name. */
+/** A node before a run starts: a tab with its initial, which is dark for a voter, and its name. */
 export function NodeTile({ name, isVoter, isOffline = false, children }: NodeTileProps) {
   return (
     <span class={`node-tile ${isVoter ? 'is-voter' : ''} ${isOffline ? 'is-offline' : ''}`}>

@@ -37,8 +37,8 @@ export function MeshDiagram() {
   const unreached = getRoomInfo(room)?.unreachable ?? [];
   const there = tabs.filter(isTabReachable);
   const fontPx = rootFontPx();
-  const disc = Math.max(8, Math.min(1.36 * fontPx, (0.9 * size.height) / tabs.length));
-  const places = layOutUnlabelledRing(tabs.length, size.width, size.height, disc);
+  const radius = Math.max(8, Math.min(1.36 * fontPx, (0.9 * size.height) / tabs.length));
+  const places = layOutUnlabelledRing(tabs.length, size.width, size.height, radius);
   return (
     <div class="mesh">
       <p>{text.reachable(there.length, tabs.length + unreached.length)}</p>
@@ -55,7 +55,7 @@ export function MeshDiagram() {
                   <line
                     key={`${a.id}:${b.id}`}
                     class={`mesh-link ${look}`}
-                    {...computeLineEnds(from, to, disc)}
+                    {...computeLineEnds(from, to, radius)}
                   />
                 );
               }),
@@ -68,11 +68,17 @@ export function MeshDiagram() {
               return (
                 <g
                   key={tab.id}
-                  class={`tab-disc ${look} ${isLinked ? '' : 'forming'}`}
+                  class={`mesh-tab ${look} ${isLinked ? '' : 'forming'}`}
                   transform={`translate(${at.x} ${at.y})`}
                 >
-                  <circle r={disc} />
-                  <text style={{ fontSize: `${disc * 0.8}px` }}>{getNameInitial(tab.name)}</text>
+                  <rect
+                    x={-radius}
+                    y={-0.8 * radius}
+                    width={2 * radius}
+                    height={1.6 * radius}
+                    rx={radius / 4}
+                  />
+                  <text style={{ fontSize: `${radius * 0.8}px` }}>{getNameInitial(tab.name)}</text>
                   <title>{tab.name}</title>
                 </g>
               );
@@ -87,9 +93,14 @@ export function MeshDiagram() {
 
 type Point = { readonly x: number; readonly y: number };
 
-/** Returns the centres of unlabelled discs on the largest ellipse that fits, clockwise from the top. */
-function layOutUnlabelledRing(count: number, width: number, height: number, disc: number): readonly Point[] {
-  const [radiusX, radiusY] = [Math.max(0, width / 2 - disc * 1.3), Math.max(0, height / 2 - disc * 1.3)];
+/** Returns the centres of unlabelled tabs on the largest ellipse that fits, clockwise from the top. */
+function layOutUnlabelledRing(
+  count: number,
+  width: number,
+  height: number,
+  radius: number,
+): readonly Point[] {
+  const [radiusX, radiusY] = [Math.max(0, width / 2 - radius * 1.3), Math.max(0, height / 2 - radius * 1.3)];
   const [centreX, centreY] = [width / 2, height / 2];
   if (count === 1) return [{ x: centreX, y: centreY }];
   const narrow = Math.min(radiusX, radiusY) * 1.5;

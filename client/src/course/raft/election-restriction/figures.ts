@@ -1,7 +1,7 @@
 import type { Figure } from '../../../figure/figure.js';
 import type { Arrow } from '../../../figure/parts/arrow.js';
 import { logs } from '../../../figure/parts/logs.js';
-import { network, triangle } from '../../../figure/parts/network.js';
+import { network } from '../../../figure/parts/network.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import {
   clientId,
@@ -14,7 +14,13 @@ import {
   markEntries,
 } from '../figure-parts.js';
 
-const clientPlace = { x: 0.92, y: 0.18 } as const;
+/** The two rivals are above each other, which leaves space for the long labels of their messages. */
+const places = {
+  leader: { x: 0.13, y: 0.1 },
+  successor: { x: 0.87, y: 0.1 },
+  behind: { x: 0.58, y: 0.9 },
+  client: { x: 0.08, y: 0.9 },
+};
 
 export function drawReplication(run: TracedRun): Figure {
   const [leader = ''] = run.voters;
@@ -44,10 +50,10 @@ export function drawRepair(run: TracedRun): Figure {
 function drawCluster(run: TracedRun, arrows: readonly Arrow[], compared: readonly string[] = []): Figure {
   const [leader = '', successor = '', behind = ''] = run.voters;
   const actors = [
-    { ...describeNode(run, leader), ...triangle.top },
-    { ...describeNode(run, successor), ...triangle.left },
-    { ...describeNode(run, behind), ...triangle.right },
-    ...(arrows.some(({ from }) => from === clientId) ? [{ ...describeClient(), ...clientPlace }] : []),
+    { ...describeNode(run, leader), ...places.leader },
+    { ...describeNode(run, successor), ...places.successor },
+    { ...describeNode(run, behind), ...places.behind },
+    ...(arrows.some(({ from }) => from === clientId) ? [{ ...describeClient(), ...places.client }] : []),
   ];
   const cuts = run.isUp(leader) && run.isCut(leader, behind) ? [[leader, behind] as const] : [];
   const rows = markEntries(
