@@ -108,7 +108,7 @@ export function sequenceStrip({ lanes, arrows, events }: SequenceStrip): Panel {
       ...shown.flatMap(({ x, events }) =>
         events.map((event) => drawEventMark(event, { x, y: getY(event.at) })),
       ),
-      ...drawCaptions(shown, lanes, box.x, right, captionY),
+      ...drawCaptions(shown, lanes, left - 8, right, captionY),
     ];
   };
   return { minSize: { width: 220, height: measureSequenceStrip(lanes.length).min }, draw };

@@ -17,8 +17,8 @@ import { useHeadline } from './choose-headline.js';
 import { narrationText } from './text.js';
 import './headline.css';
 
-/** The headline's layouts, from the one that needs the most space to the one that needs the least. */
-const fits = ['large', 'medium', 'small', 'abridged'] as const;
+/** The headline's layouts, from the one that needs the most space to the one that needs the least. The last takes more space. */
+const fits = ['large', 'medium', 'small', 'abridged', 'overflowing'] as const;
 
 /** Shows one sentence about what has just happened, and its reason. A violation and a replay take precedence over `replacement`. */
 export function Headline({ replacement }: { readonly replacement?: string | undefined }) {

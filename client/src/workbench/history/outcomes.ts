@@ -2,13 +2,14 @@ import { untracked } from '@preact/signals';
 import { slowMotionTransitMs } from '@quorate/runtime';
 import { isSilentOutage } from '../../cluster/state/narration/current-state.js';
 import { classifyPartition } from '../../cluster/state/narration/cuts.js';
+import type { Narration } from '../../cluster/state/narration/narration-state.js';
 import { computeReplayRange, type EventPeriod } from '../../cluster/state/timeline/replay-range.js';
 import type { CutLinks, TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
 import type { ReplayRange } from '../../cluster/state/timeline/timeline-position.js';
 import { clusterToLocalTime, localToClusterTime } from '../../cluster/state/view-state/clock.js';
 import { eventText } from '../../protocols/common/text.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
-import { markUpNodeName } from '../../ui/text/sentence.js';
+import { joinSentences, markUpNodeName } from '../../ui/text/sentence.js';
 import { getQuorumConfig, getRunProtocolText } from '../run-protocol.js';
 import type { Stores } from '../stores/index.js';
 import { historyText } from './text.js';
@@ -104,8 +105,13 @@ export function describeTimelineEvent(stores: Source, event: TimelineEvent): str
       return text.elected(name(event.node), wording.leader, wording.epochLabel(event.epoch));
     case 'crashed': {
       const { narration } = viewStore.timelineView.peek();
-      const isSilent = event.nodes.some((node) => isSilentOutage(narration, node, event.atMs));
-      return text[isSilent ? 'silent' : 'crashed'](event.nodes.map(name));
+      const classify = (node: string) => classifyOutage(narration, node, event.atMs);
+      return joinSentences(
+        ...(['crashed', 'silent', 'left'] as const).map((kind) => {
+          const nodes = event.nodes.filter((node) => classify(node) === kind);
+          return nodes.length === 0 ? '' : text[kind](nodes.map(name));
+        }),
+      );
     }
     case 'restarted':
       return text[event.isReconnection ? 'reconnected' : 'restarted'](name(event.node));
@@ -136,6 +142,16 @@ export function describeTimelineEvent(stores: Source, event: TimelineEvent): str
     case 'delivered-by-all':
       return text.deliveredByAll(quoteUserText(event.text));
   }
+}
+
+/** Returns what an outage that began at `atMs` has turned out to be. The trace shows every outage as a crash. */
+function classifyOutage(narration: Narration, node: string, atMs: number): 'crashed' | 'silent' | 'left' {
+  const hasReturned = narration.events.some(
+    (event) => event.kind === 'restarted' && event.node === node && event.atMs >= atMs,
+  );
+  const { kind = 'gone' } = narration.nodeTable.get(node) ?? {};
+  if (kind === 'gone' && !hasReturned) return 'left';
+  return isSilentOutage(narration, node, atMs) ? 'silent' : 'crashed';
 }
 
 function describeCut(links: CutLinks, voters: readonly string[], name: (node: string) => string): string {

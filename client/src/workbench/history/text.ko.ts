@@ -13,6 +13,7 @@ export const history: typeof historyText.value = {
   elected: (node, leader, epoch) => `${subject(node)} ${epoch}의 ${subject(leader)} 되었습니다.`,
   crashed: (names) => `${subject(summarizeNames(names))} 다운되었습니다.`,
   silent: (names) => `${summarizeNames(names)}의 응답이 끊겼습니다.`,
+  left: (names) => `${subject(summarizeNames(names))} 클러스터에서 나갔습니다.`,
   restarted: (node) => `${subject(node)} 재시작했습니다.`,
   reconnected: (node) => `${subject(node)} 돌아왔습니다.`,
   partitioned: (names) => `${subject(summarizeNames(names))} 나머지 노드와 분리되었습니다.`,

@@ -10,6 +10,7 @@ export const historyText = defineText('history', {
   elected: (node: string, leader: string, epoch: string) => `${node} became the ${leader} of ${epoch}.`,
   crashed: (names: readonly string[]) => `${summarizeNames(names)} crashed.`,
   silent: (names: readonly string[]) => `${summarizeNames(names)} stopped responding.`,
+  left: (names: readonly string[]) => `${summarizeNames(names)} left the cluster.`,
   restarted: (node: string) => `${node} restarted.`,
   reconnected: (node: string) => `${node} came back.`,
   partitioned: (names: readonly string[]) =>

@@ -10,6 +10,7 @@ import { performAction } from '../actions/action.js';
 import { features } from '../feature.js';
 import { hasSharedWork, switchProtocol } from '../frame/ProtocolMenu.js';
 import { chooseHeadline } from '../headline/choose-headline.js';
+import { listOutcomes } from '../history/outcomes.js';
 import { getClusterMembers } from '../members.js';
 import { getChosenOptions } from '../setup/run-choices.js';
 import { membership } from './feature.js';
@@ -196,4 +197,20 @@ test('an equivocating leader misleads the friends who have replaced the spares',
   stores.commands.sendMessage('tea');
   await pass(5_000);
   expect(read()).toMatch(/violated|Two logs/);
+});
+
+test('the earlier outcomes distinguish a person who has left from a crash', async () => {
+  const { find, stores, pass } = await openTable(5);
+  await pass(1_000);
+  find('Di').room.leave();
+  await pass(500);
+  find('Di').close();
+  await pass(15_000);
+  find('Cy').close();
+  await pass(5_000);
+  const outcomes = listOutcomes(stores).map(({ text }) => stripMarkup(text));
+  expect(outcomes.filter((text) => /left|crashed/.test(text))).toEqual([
+    'Di left the cluster.',
+    'Cy crashed.',
+  ]);
 });
