@@ -58,7 +58,7 @@ function openTab(
 ): Tab {
   const self = signer.node;
   const [done, sent]: [string[], ControlMessage[]] = [[], []];
-  const nodeHandle: Pick<NodeHandle, 'crash' | 'control' | 'request'> = {
+  const nodeHandle: Pick<NodeHandle, 'control' | 'request'> = {
     request: (run, kind, operation, answer) => {
       done.push(`${kind} ${run} ${operation.length}`);
       answer(clusterReply ?? 'crashed');
@@ -68,7 +68,6 @@ function openTab(
       reply = answer;
       if (clusterReply !== null) answer(clusterReply);
     },
-    crash: () => done.push('crash'),
   };
   const document = new RoomDocuments({
     loadChanges: (done) => done(ChangeAuthor),
@@ -115,7 +114,11 @@ function openTab(
         findActingTab: (nodes) => nodes.find((node) => tabs.has(node)),
       },
       links: { withLink: (_, use, answered) => use(answered), ensureServerLinks: () => undefined },
-      dataPlane: { nodeHandle: nodeHandle as NodeHandle, restartNode: () => done.push('restart') },
+      dataPlane: {
+        nodeHandle: nodeHandle as NodeHandle,
+        crashNode: () => done.push('crash'),
+        restartNode: () => done.push('restart'),
+      },
     }),
   );
   commands.executeAnswer = (_from, _answer, done) => done(null);
