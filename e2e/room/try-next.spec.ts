@@ -49,6 +49,12 @@ test('a lone visitor closes a real leader’s tab with the third action, and a r
   await expect(getCard(page)).toContainText(/Will the old leader lead again|Invite your friends/, patiently);
 });
 
+for (const width of [720, 1000])
+  test(`a visitor can do the same in a window of ${width} px @full`, async ({ page, server }) => {
+    await page.setViewportSize({ width, height: 900 });
+    await closeLeader(page, server.url);
+  });
+
 test('the suggestions alone lead from Start a cluster to two colluding replicas @full', async ({
   page,
   server,
@@ -68,14 +74,15 @@ test('the suggestions alone lead from Start a cluster to two colluding replicas 
   await follow(page, 'Switch to PBFT.');
   await follow(page, /Make .* lie\./);
   await follow(page, 'Submit “pizza”.');
-  await follow(page, 'start over');
+  await follow(page, /stop lying|follow the protocol/);
   await follow(page, /Make .* lie\./);
-  await follow(page, 'at once');
+  await follow(page, 'Submit “tea”.');
   await follow(page, 'start over');
+  await follow(page, 'First, submit “pizza”.');
   await follow(page, /Make (?!your)\w+( and \w+)? collude\./);
   await follow(page, 'Make your node collude.');
-  await follow(page, 'at once');
-  await expect(getNarration(page)).toContainText(/violated.*(tea.*soup|soup.*tea)/, patiently);
+  await follow(page, 'Submit “soup”.');
+  await expect(getNarration(page)).toContainText(/violated.*(pizza.*soup|soup.*pizza)/, patiently);
   await expect(getCard(page)).toContainText('Play a lab.', patiently);
 });
 

@@ -171,13 +171,13 @@ const lyingPrimary: Plan = {
   question: 'lyingPrimary',
   isPossible: ({ mayLie }) => mayLie,
   needs: [
-    emptyLogsUnless((now) => now.voters.some((voter) => isLyingLeader(voter, now)) || hasPrimaryLied(now)),
     workingLinks,
     everyone,
     (now) => (isLieUnderWay(now) ? watch : null),
     noLiarsExcept(isLyingLeader),
+    anEarlierValue,
   ],
-  act: (situation) => makeLeaderLie(situation) ?? race(situation),
+  act: (situation) => makeLeaderLie(situation) ?? submit(situation, 1),
   isDone: (situation) =>
     hasPrimaryLied(situation) &&
     !situation.isViolated &&
@@ -189,15 +189,16 @@ const collusion: Plan = {
   question: 'collusion',
   isPossible: ({ mayLie }) => mayLie,
   needs: [
-    emptyLogsUnless((now) => listColluders(now).every(colludes)),
     workingLinks,
     everyone,
-    noFormerLiarsExcept((voter, now) => listColluders(now).includes(voter)),
+    noFormerLiarsExcept((voter, now) => colludes(voter) && listColluders(now).includes(voter)),
+    oneView,
+    anEarlierValue,
   ],
   act: (situation) => {
     if (situation.leader === undefined) return wait;
     const missing = listColluders(situation).filter(({ strategies }) => strategies.join() !== 'colluding');
-    return stepFor('collude', missing) ?? race(situation);
+    return stepFor('collude', missing) ?? submit(situation, 2);
   },
   isDone: ({ isViolated, voters }) => isViolated && voters.some(colludes),
 };
@@ -280,7 +281,8 @@ const compete: Plan = {
   question: 'compete',
   needs: [workingLinks, everyone, noLiars],
   act: (situation) => {
-    if (!hasBallot(situation)) return race(situation);
+    const nodes = situation.up.slice(0, 2).map(({ id }) => id);
+    if (!hasBallot(situation)) return { kind: 'race', nodes };
     return hasDecided(situation) ? { kind: 'startOver' } : watch;
   },
   isDone: (situation) => {
@@ -403,7 +405,7 @@ function hasPrimaryLied({ history }: Situation): boolean {
   return history.events.some(({ kind }) => kind === 'equivocation');
 }
 
-/** Returns whether a lone liar's values are still waiting, perhaps for the primary that replaces it. */
+/** Returns whether a lone liar's value is still waiting, perhaps for the primary that replaces it. */
 function isLieUnderWay(situation: Situation): boolean {
   const liars = situation.voters.filter(({ strategies }) => strategies.length > 0);
   return liars.length === 1 && hasPrimaryLied(situation) && situation.hasPendingCommand;
@@ -422,21 +424,19 @@ function listColluders(situation: Situation): readonly Voter[] {
   return [...(leader ? [leader] : []), ...backups].slice(0, count);
 }
 
-/**
- * Returns the condition that nothing is committed yet, unless an attack is under way. A primary can swap two requests only
- * at the first sequence number, and a replica that an earlier lie has driven out of the view would not vote.
- */
-function emptyLogsUnless(isUnderWay: (situation: Situation) => boolean): Need {
-  return (situation) => (hasDecided(situation) && !isUnderWay(situation) ? { kind: 'startOver' } : null);
+/** The condition that the log has a value to lie with, because a primary cannot invent a request. */
+function anEarlierValue(situation: Situation): Step | null {
+  return hasDecided(situation) ? null : submit(situation, 0);
+}
+
+/** The condition that no replica waits alone for a later view, in which case it would not vote. */
+function oneView({ leader, up, hasPendingCommand }: Situation): Step | null {
+  const hasLeft = up.some(({ observation }) => observation.epoch > (leader?.observation.epoch ?? Infinity));
+  return hasLeft && !hasPendingCommand ? { kind: 'startOver' } : null;
 }
 
 function hasDecided({ up }: Situation): boolean {
   return up.some(({ observation }) => observation.commitIndex > 0);
-}
-
-function race(situation: Situation): Step {
-  const nodes = listFollowers(situation).map(({ id }) => id);
-  return situation.hasPendingCommand ? watch : { kind: 'race', nodes: nodes.slice(-2) };
 }
 
 /** Returns how far the latest broadcast has spread among the running voters other than its sender, or null if there is none. */

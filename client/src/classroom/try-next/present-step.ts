@@ -17,7 +17,6 @@ import { openLabs } from '../groups/actions.js';
 import { openSpareInTab, reopenHolder } from '../spares/actions.js';
 import type { Suggestion } from './choose-suggestion.js';
 import { identify } from './experiments.js';
-import { race } from './race.js';
 import type { Situation } from './situation.js';
 import { lacksQuorum, type NodeStepKind, type Step } from './steps.js';
 import { tryNextText } from './text.js';
@@ -216,6 +215,15 @@ function inviteOnce(id: string): Action {
       toggleRoomCode.perform(stores);
       return groups.finishExperiments([id]);
     }),
+  };
+}
+
+/** Makes several nodes propose a value each. */
+function race(proposals: readonly (readonly [NodeId, string])[]): Pick<Action, 'perform'> {
+  return {
+    perform: controlRun((control, run) =>
+      Promise.all(proposals.map(([node, value]) => control.propose(node, value, run))),
+    ),
   };
 }
 

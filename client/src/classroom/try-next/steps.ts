@@ -9,7 +9,7 @@ export type Step =
   | { readonly kind: 'switch'; readonly protocol: string }
   /** `value` is an index into the room's preset values. Without a `node`, anybody may submit it. */
   | { readonly kind: 'submit'; readonly value: number; readonly node?: NodeId }
-  /** Two nodes submit different values at the same instant. */
+  /** Two nodes propose different values at the same instant. */
   | { readonly kind: 'race'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'partition'; readonly nodes: readonly NodeId[] }
   | { readonly kind: NodeStepKind; readonly nodes: readonly NodeId[] }

@@ -54,7 +54,7 @@ export const tryNext: typeof tryNextText.value = {
     },
     askToSubmit: (name, value) =>
       `${name === null ? '친구가' : `${name} 님이`} ${asObject(value)} 보낼 차례입니다.`,
-    race: (one, other) => `${josa(`“${one}”`, '과/와')} ${asObject(other)} 동시에 보내세요.`,
+    race: (one, other) => `${josa(`“${one}”`, '과/와')} ${asObject(other)} 동시에 제안하세요.`,
     partition: (side) => `${list(side)} 노드를 나머지와 분리하세요.`,
     openTab: '리더를 별도 탭으로 연 뒤 그 탭을 닫으세요.',
     takeOver: (name) => `${name} 노드가 리더를 넘겨받고 있습니다…`,

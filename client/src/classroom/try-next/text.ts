@@ -55,7 +55,7 @@ export const tryNextText = defineText('tryNext', {
       broadcast: (value: string) => `Send “${value}”.`,
     },
     askToSubmit: (name: string | null, value: string) => `Ask ${name ?? 'a friend'} to send “${value}”.`,
-    race: (one: string, other: string) => `Send “${one}” and “${other}” at once.`,
+    race: (one: string, other: string) => `Propose “${one}” and “${other}” at once.`,
     partition: (side: Names) => `Cut ${summarizeNames(side)} off from the rest.`,
     openTab: 'Open a leader in its own tab, then close it.',
     takeOver: (name: string) => `${name} is taking over as the leader…`,

@@ -14,14 +14,14 @@ test('four friends get from the first command to two colluding replicas, and eac
   timeout,
 }, async () => {
   const table = await new SuggestedTable(4, 1).start();
-  const listFirstProposals = () =>
+  const listSecondProposals = () =>
     [...table.anyone.stores.viewStore.now.value.narration.proposals.values()]
-      .flatMap(({ sequence, epoch, commands }) => (sequence === 1 && epoch === 0 ? commands[0]?.text : []))
+      .flatMap(({ sequence, epoch, commands }) => (sequence === 2 && epoch === 0 ? commands[0]?.text : []))
       .sort();
   await table.followUntilDone('pbft/lyingPrimary');
-  expect(listFirstProposals()).toEqual(['soup', 'tea']);
+  expect(listSecondProposals()).toEqual(['pizza', 'tea']);
   await table.followUntilDone('pbft/collusion');
-  expect(listFirstProposals()).toEqual(['soup', 'tea']);
+  expect(listSecondProposals()).toEqual(['pizza', 'soup']);
   expect(table.taken).toEqual([
     'raft/commit submit',
     'raft/loseLeader closeTab',
@@ -36,12 +36,13 @@ test('four friends get from the first command to two colluding replicas, and eac
     'pbft/lyingBackup switch',
     'pbft/lyingBackup lie',
     'pbft/lyingBackup submit',
-    'pbft/lyingPrimary startOver',
+    'pbft/lyingPrimary stopLying',
     'pbft/lyingPrimary lie',
-    'pbft/lyingPrimary race',
+    'pbft/lyingPrimary submit',
     'pbft/collusion startOver',
+    'pbft/collusion submit',
     'pbft/collusion collude',
-    'pbft/collusion race',
+    'pbft/collusion submit',
   ]);
 });
 
