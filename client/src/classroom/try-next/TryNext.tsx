@@ -31,7 +31,7 @@ export function TryNext() {
   return (
     <section class="try-next" aria-label={text.title}>
       <Card {...card} isOutdated={card.stepKey !== key} />
-      <Menu title="⋯" label={text.options}>
+      <Menu label={text.options}>
         {suggestion !== null && <ActionButton action={skipSuggestion(suggestion)} />}
         <ActionButton action={hideSuggestions} />
       </Menu>
