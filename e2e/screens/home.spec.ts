@@ -138,22 +138,17 @@ test('the picture moves while the cluster runs, and costs no frames while it is 
   server,
 }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await page.goto(server.url);
+  await openLiveHome(page, server.url);
   const listMoving = () =>
     page
-      .locator('.motion')
-      .evaluate((layer) =>
-        [...layer.children].flatMap((each) =>
-          each.getAnimations({ subtree: true }).length > 0 ? each.className : [],
-        ),
-      );
-  await expect.poll(listMoving).toContain('motion-ring');
-  // At this speed, heartbeats have no dots. An election's messages do.
+      .locator('.motion > *')
+      .evaluateAll((all) => all.flatMap((each) => (each.getAnimations().length > 0 ? each.className : [])));
+  await expect.poll(listMoving).toContain('motion-bar');
   await getNode(page, await findNodeName(page, 'leader')).click();
-  await expect.poll(listMoving, { intervals: [100], timeout: 60_000 }).toContain('motion-dot');
+  await expect.poll(listMoving, { intervals: [100], timeout: 60_000 }).toContain('motion-message');
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect.poll(listMoving).toEqual([]);
-  await expect(page.locator('.motion-ring').first()).toBeAttached();
+  await expect(page.locator('.motion-bar').first()).toBeAttached();
 });
 
 test('hosting takes one click even if the lazy chunks fail, and reuses the name that the host chose', async ({
