@@ -101,7 +101,7 @@ test('no button of the action bar moves when a student crashes, restarts, cuts a
     await page.keyboard.press('l');
   }
   for (const [width, height, barHeight] of [
-    [360, 640, 81],
+    [360, 640, 96],
     [844, 390, 44],
   ] as const) {
     await resizePage(page, { width, height });
@@ -149,7 +149,7 @@ test('the sentence about a Byzantine replica fits in both languages, even with l
   for (const words of ['You sent a vote for', '표를 보냈습니다']) {
     await expect(box).toContainText(words);
     for (const [width, height, expected] of [
-      [360, 640, 96],
+      [360, 640, 81],
       [844, 390, 48],
     ] as const) {
       await page.setViewportSize({ width, height });
