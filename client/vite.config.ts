@@ -72,7 +72,8 @@ const headStart: Plugin = {
           listFiles(`translation-files-${code}`, new RegExp(`/text/${code}/translations\\.ts$`)),
         ]);
       const lists = [
-        listFiles('home-files', /\/LiveHome\.tsx$/),
+        // The import of the home page would otherwise wait while the browser applies these stylesheets.
+        listFiles('home-files', /\/LiveHome\.tsx$/).replaceAll('"preload" as="style"', '"stylesheet"'),
         listFiles('demo-files', /\/DemoPanel\.tsx$/),
         listFiles('room-files', roomModules),
         ...translations,

@@ -6,7 +6,6 @@ import { getAppElement } from '../ui/mount-page.js';
 import { parseRoute } from '../ui/platform/routes.js';
 import type { RoomConnection } from '../workbench/stores/connection.js';
 import { BrowserConnection } from './connection/browser-connection.js';
-import { preloadFiles } from './connection/preload-room.js';
 import { mountRoomPage } from './mount-room.js';
 
 const connection = new BrowserConnection();
@@ -17,7 +16,6 @@ const mount = (home: ComponentChildren): void =>
 // A student with an invitation link does not download the home page.
 if (parseRoute().page !== 'home' || connection.invitedTo !== null) mount(<InvitationPage />);
 else {
-  preloadFiles('#demo-files');
   import('./home/LiveHome.js').then(
     ({ LiveHome }) => mount(<LiveHome />),
     (cause: unknown) => {

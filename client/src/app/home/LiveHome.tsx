@@ -5,6 +5,7 @@ import { getAppElement } from '../../ui/mount-page.js';
 import { completeTranslations } from '../../ui/text/language.js';
 import { ActionButton } from '../../workbench/actions/action.js';
 import { useStores } from '../../workbench/stores/index.js';
+import { preloadFiles } from '../connection/preload-room.js';
 import { preloadStartingScreen } from '../starting-screen.js';
 import { takeEarlyPress } from './early-press.js';
 import { HomePage } from './HomePage.js';
@@ -15,10 +16,11 @@ export function LiveHome() {
   const stores = useStores();
   const [still] = useState(readStillPage);
   useLayoutEffect(() => {
-    preloadStartingScreen();
     const app = getAppElement();
     app.removeAttribute('data-still');
     still.repeatPress(app);
+    preloadFiles('#demo-files');
+    preloadStartingScreen();
   }, []);
   return (
     <HomePage
