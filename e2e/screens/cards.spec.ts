@@ -22,20 +22,22 @@ test('a mouse crashes a node with the × in its tab', async ({ page }) => {
   await expect(close).toBeHidden();
 });
 
-test('messages travel without arrows, and become labelled arrows in a pause', async ({ page }) => {
+test('messages travel without arrows, and a press on one pauses the run and opens its menu', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await startRaft(page);
   const picture = page.locator('.nodes-picture');
   await expect(picture.locator('.motion-label').first()).toHaveText('heartbeat', patiently);
   await expect(picture.locator('svg')).not.toContainText('heartbeat');
   await getActionBar(page).getByRole('button', { name: 'pizza' }).click();
-  // The page pauses itself, because a busy machine could let the message arrive first.
-  await page.waitForFunction(() => {
-    const labels = [...document.querySelectorAll('.motion-label')];
-    const isTravelling = labels.some(({ textContent }) => textContent?.includes('pizza'));
-    if (isTravelling) window.quorate.pause().catch(reportError);
-    return isTravelling;
-  });
+  // A real pointer could miss the label on a busy machine.
+  await page.waitForFunction(() =>
+    [...document.querySelectorAll('.motion-label')]
+      .find(({ textContent }) => textContent?.includes('pizza'))
+      ?.dispatchEvent(new PointerEvent('pointerdown', { bubbles: true })),
+  );
+  await expect(page.getByRole('dialog').getByRole('button', { name: 'Inspect' })).toBeVisible();
   await expect(picture.locator('.motion-label')).toHaveCount(0);
   await expect(picture.getByRole('button', { name: /pizza/ }).first()).toBeVisible();
 });
@@ -47,7 +49,7 @@ test.describe('on a phone', () => {
     const leader = await startRaft(page);
     await expect(getNode(page, `Crash ${leader}`)).toBeHidden();
     await getNode(page, leader).tap();
-    await expect(page.getByRole('dialog', { name: leader })).toBeVisible();
+    await expect(page.getByRole('dialog', { name: leader }).getByRole('heading')).toBeVisible();
     await expect(getNodeRows(page).filter({ hasText: 'crashed' })).toHaveCount(0);
   });
 });

@@ -204,6 +204,8 @@ test('the projector shows the partition and the logs with a poll about them @ful
 
 /** Opens a Raft cluster, and waits for the end of its set-up, which runs at full speed. */
 async function openIdleCluster(page: Page, nodes: number): Promise<void> {
+  // With reduced motion, each heartbeat has an arrow with a label that stays.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, `slow=40&commands=0&tabs=${nodes}`);
   await page.waitForFunction(() => window.quorate.status().speed < 1);
 }
