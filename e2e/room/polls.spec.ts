@@ -23,6 +23,15 @@ async function press(page: Page, name: string | RegExp, exact = false): Promise<
 /** Matches the headline just after the leader has crashed, when a node may already be requesting votes. */
 const crashed = /There is no leader\.$|Split vote: | became (a candidate|candidates)\.$/;
 
+/** Goes back from the present, one timeline event at a time, until the page shows that there is no leader. */
+async function stepBackToCrash(page: Page): Promise<void> {
+  await page.keyboard.press('n');
+  await expect(async () => {
+    await page.keyboard.press('b');
+    await expect(headingOf(page)).toHaveText(crashed, { timeout: 2_000 });
+  }).toPass({ timeout: 10_000 });
+}
+
 test('students answer the teacher’s polls, and the projector follows a replay of the leader’s crash @full', async ({
   context,
   server,
@@ -48,7 +57,6 @@ test('students answer the teacher’s polls, and the projector follows a replay 
   await expectLeaderHeadline(page);
   // The host's own screen may say "You".
   await expectLeaderHeadline(projector.page);
-  const oldLeader = (await headingOf(projector.page).innerText()).replace(/ is the leader\.$/, '');
 
   await chooseFromTopBarMenu(page, 'New poll…');
   await page.getByLabel('Your question').fill('Who is the next leader?');
@@ -93,7 +101,7 @@ test('students answer the teacher’s polls, and the projector follows a replay 
   await showCluster(remote);
   // Retry, because the phone learns of its new permission a moment later.
   await expect(async () => {
-    await press(remote, `${oldLeader} crashed`, true);
+    await stepBackToCrash(remote);
     await expect(headingOf(projector.page)).toHaveText(crashed, { timeout: 1_000 });
   }).toPass();
   // A projector view that is opened during the replay shows the same moment.
@@ -114,7 +122,7 @@ test('students answer the teacher’s polls, and the projector follows a replay 
   await expectLeaderHeadline(late.page);
   // Retry, because the new tab fetches the earlier trace one node at a time.
   await expect(async () => {
-    await press(late.page, `${oldLeader} crashed`, true);
+    await stepBackToCrash(late.page);
     await expect(headingOf(late.page)).toHaveText(crashed, { timeout: 500 });
   }).toPass();
 });
