@@ -1,6 +1,6 @@
 import { slowMotionTransitMs } from '@quorate/runtime';
 import { Component } from 'preact';
-import { getEpochColourCssVar, getEpochFillCssVars } from '../ui/theme.js';
+import { getValueColour, getValueFill } from '../ui/theme.js';
 import { type LinkLine, measureDistance, type Paint, type Shape, type Subject, type Tone } from './shapes.js';
 import './figure.css';
 
@@ -116,11 +116,11 @@ function getPaintColour(paint: Paint, tone: Tone): string {
 /** Returns the CSS colours of a solid shape in a tone, and of the text on it. */
 export function getToneFill(tone: Tone): { readonly fill: string; readonly text: string } {
   return typeof tone === 'number'
-    ? getEpochFillCssVars(tone)
-    : { fill: getToneColour(tone), text: 'var(--on-epoch)' };
+    ? getValueFill(tone)
+    : { fill: getToneColour(tone), text: 'var(--on-value)' };
 }
 
 /** Returns a tone as a CSS colour for text and lines. */
 export function getToneColour(tone: Tone = 'plain'): string {
-  return typeof tone === 'number' ? getEpochColourCssVar(tone) : `var(--${colourTokens[tone]})`;
+  return typeof tone === 'number' ? getValueColour(tone) : `var(--${colourTokens[tone]})`;
 }

@@ -4,8 +4,8 @@ import { loadPreference, savePreference } from '../preferences.js';
 export type Theme = 'dark' | 'light';
 
 const storageKey = 'quorate.theme';
-/** Number of epoch colours in `tokens.css`. */
-const epochColourCount = 21;
+/** Number of value colours in `tokens.css`. */
+const valueColourCount = 21;
 
 export const theme = signal<Theme>(initialTheme());
 
@@ -37,16 +37,16 @@ export function applyTheme(next: Theme): void {
   theme.value = next;
 }
 
-/** Returns the CSS `var()` expression for a 1-based epoch colour index. */
-export function getEpochColourCssVar(tint: number): string {
-  return tint < 1 ? 'var(--faint)' : `var(--epoch-${(tint - 1) % epochColourCount})`;
+/** Returns the CSS `var()` expression for a value’s colour, as text or a line. Colours are numbered from 1. */
+export function getValueColour(tint: number): string {
+  return tint < 1 ? 'var(--faint)' : `var(--value-${(tint - 1) % valueColourCount})`;
 }
 
 /** Returns the CSS expressions for a solid shape in that colour, and for the text on it. Amber is too light for white text. */
-export function getEpochFillCssVars(tint: number): { readonly fill: string; readonly text: string } {
-  return tint % epochColourCount === 1
+export function getValueFill(tint: number): { readonly fill: string; readonly text: string } {
+  return tint % valueColourCount === 1
     ? { fill: 'var(--amber)', text: 'var(--on-amber)' }
-    : { fill: getEpochColourCssVar(tint), text: 'var(--on-epoch)' };
+    : { fill: getValueColour(tint), text: 'var(--on-value)' };
 }
 
 function initialTheme(): Theme {

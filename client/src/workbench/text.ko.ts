@@ -195,6 +195,7 @@ export const picture: typeof pictureText.value = {
   faults: { cut: '링크 끊김', delay: '링크 지연', drop: '메시지 유실', duplicate: '메시지 중복' },
   link: (a, b, fault) => `${a}–${b} 링크${fault ? `, ${fault === 'cut' ? '끊김' : '지연'}` : ''}`,
   diverged: '저장소 다름',
+  differs: '불일치',
   slowClock: '느린 시계',
   fastClock: '빠른 시계',
 };

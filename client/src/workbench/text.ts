@@ -193,6 +193,7 @@ export const pictureText = defineText('picture', {
   link: (a: string, b: string, fault?: 'cut' | 'slow') =>
     `Link between ${a} and ${b}${fault ? `, ${fault}` : ''}`,
   diverged: 'store differs',
+  differs: 'differs',
   slowClock: 'slow clock',
   fastClock: 'fast clock',
 });

@@ -60,18 +60,18 @@ function readLabels(stores: Stores): readonly string[] {
   const picture = getPicture(stores);
   return [picture.drawNodes().panel, picture.drawLogs()]
     .flatMap((panel) => panel.draw({ x: 0, y: 0, width: 366, height: 320 }))
-    .flatMap((shape) => (shape.type === 'text' ? shape.text : []));
+    .flatMap((shape) => {
+      if (shape.type === 'moving' && shape.kind === 'message') return shape.label?.text ?? [];
+      return shape.type === 'text' ? shape.text : [];
+    });
 }
 
 test.each([
-  ['raft', ['Append #1, tea', '1 copy, needs 3', 'stored #1, tea', 'heartbeat, commit #1', 'heartbeat']],
-  ['multi-paxos', ['Accept #1, tea', '1 accept, needs 3', 'Accepted #1, tea']],
-  ['zab', ['PROPOSAL #1, tea', '1 ACK, needs 3', 'ACK #1, tea', 'COMMIT #1, tea', '(1, 1) tea']],
-  [
-    'pbft',
-    ['PRE-PREPARE #1, tea', 'PREPARE #1, tea', '1 PREPARE, needs 3', 'COMMIT #1, tea', '1 COMMIT, needs 4'],
-  ],
-  ['paxos', ['Prepare 1', 'Promise 1', '1 promise, needs 3', 'Accept 1, tea', 'Accepted 1, tea']],
+  ['raft', ['Append #1, tea', '1/3', 'stored #1, tea', 'heartbeat, commit #1', 'heartbeat']],
+  ['multi-paxos', ['Accept #1, tea', '1/3', 'Accepted #1, tea']],
+  ['zab', ['PROPOSAL #1, tea', '1/3', 'ACK #1, tea', 'COMMIT #1, tea', '(1, 1) tea']],
+  ['pbft', ['PRE-PREPARE #1, tea', 'PREPARE #1, tea', '1/3 PREPAREs', 'COMMIT #1, tea', '1/4 COMMITs']],
+  ['paxos', ['Prepare 1', 'Promise 1', '1/3 promises', 'Accept 1, tea', 'Accepted 1, tea']],
   ['gossip', ['Gossip, tea', 'sent tea', 'lacks tea', 'delivered tea']],
   ['reliable', ['Broadcast, tea']],
   ['best-effort', ['Broadcast, tea']],
@@ -115,7 +115,7 @@ test('Raft: the picture shows the damage that an equivocating leader does', asyn
   for (const value of ['pizza', 'tea']) await stage.submit(leader, value);
   await stage.sleep(3_000);
   await drawFrames();
-  expect(readLabels(stores)).toContain('store differs');
+  expect(readLabels(stores)).toEqual(expect.arrayContaining([expect.stringMatching(/differs$/)]));
 });
 
 test('PBFT: a false vote is marked only once its sender is known to be Byzantine', async () => {

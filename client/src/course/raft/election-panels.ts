@@ -21,7 +21,6 @@ export function drawTimers(run: TracedRun): Panel {
   const arrows = keepLatest(heartbeats).map((message) => ({
     ...message,
     label: text.heartbeat,
-    tone: getCandidateTone(run, message.from),
   }));
   return drawTriangle(run, arrows, (node) => {
     const leftMs = getTimeLeftMs(run, node);
@@ -39,16 +38,12 @@ export function drawVotes(run: TracedRun, afterTerm: number): Panel {
   const candidates = run.voters.filter((node) => findVote(run, node, term) === node);
   // Rivals exchange four messages on one link, so each response replaces its request.
   const arrows = candidates.flatMap((node) =>
-    describeElection(run, node)
-      .slice(candidates.length > 1 ? -1 : 0)
-      .map((arrow) =>
-        findVote(run, arrow.from, term) === node ? { ...arrow, tone: getCandidateTone(run, node) } : arrow,
-      ),
+    describeElection(run, node).slice(candidates.length > 1 ? -1 : 0),
   );
   return drawTriangle(run, arrows, (node) => {
     const vote = findVote(run, node, term);
     if (vote === undefined) return [];
-    if (vote !== node) return [{ text: text.votedFor(run.nameOf(vote)), tone: getCandidateTone(run, vote) }];
+    if (vote !== node) return [{ text: text.votedFor(run.nameOf(vote)) }];
     const granted = keepLatest(run.messages('RequestVoteResponse')).filter(
       ({ to, epoch, answer, fate }) =>
         to === node && epoch === term && answer === 'yes' && fate === 'delivered',
@@ -57,10 +52,7 @@ export function drawVotes(run: TracedRun, afterTerm: number): Panel {
     const waitedMs = candidates.length > 1 ? findExpiredTimeoutMs(run, node, term) : undefined;
     const cause = waitedMs === undefined ? text.timedOut : text.waited(waitedMs);
     const votes = countTowardsQuorum('votes', 1 + granted.length, majority(length));
-    return [
-      { text: cause },
-      { ...votes, text: text.ownVote(granted.length), tone: getCandidateTone(run, node) },
-    ];
+    return [{ text: cause }, { ...votes, text: text.ownVote(granted.length) }];
   });
 }
 
@@ -87,11 +79,6 @@ function getLatestTerm(run: TracedRun): number {
 function getTimeLeftMs({ view, nowMs }: TracedRun, node: NodeId): number | undefined {
   const timer = view.nodes.get(node)?.timers[electionTimeout.timer];
   return timer && Math.max(0, timer.dueMs - nowMs);
-}
-
-/** Returns a candidate's colour. In an election, the value to agree on is a node. */
-export function getCandidateTone(run: TracedRun, candidate: NodeId): number {
-  return run.voters.indexOf(candidate) + 1;
 }
 
 function drawTriangle(

@@ -72,8 +72,8 @@ const codeTheme = [
     '.cm-gutters': { background: 'var(--panel)', color: 'var(--faint)', border: 'none' },
     '.cm-lineNumbers .cm-gutterElement': { paddingInline: 'var(--space-5) var(--space-4)' },
     '.cm-activeLineGutter': { background: 'none', color: 'var(--text)' },
-    '.cm-cause-line': highlightLine('var(--epoch-0)'),
-    '.cm-call-line': highlightLine('var(--epoch-2)'),
+    '.cm-cause-line': highlightLine('var(--value-0)'),
+    '.cm-call-line': highlightLine('var(--value-2)'),
     '.cm-error-line': highlightLine('var(--fault)'),
     '.cm-tooltip, .cm-panels, .cm-button, .cm-textfield': {
       background: 'var(--raised)',
@@ -96,12 +96,12 @@ const codeTheme = [
   }),
   syntaxHighlighting(
     HighlightStyle.define([
-      { tag: tags.keyword, color: 'var(--epoch-10)', fontWeight: '600' },
-      { tag: [tags.string, tags.regexp], color: 'var(--epoch-8)' },
-      { tag: [tags.number, tags.bool, tags.null], color: 'var(--epoch-7)' },
+      { tag: tags.keyword, color: 'var(--value-10)', fontWeight: '600' },
+      { tag: [tags.string, tags.regexp], color: 'var(--value-8)' },
+      { tag: [tags.number, tags.bool, tags.null], color: 'var(--value-7)' },
       {
         tag: [tags.typeName, tags.function(tags.propertyName), tags.function(tags.variableName)],
-        color: 'var(--epoch-9)',
+        color: 'var(--value-9)',
       },
       { tag: tags.comment, color: 'var(--muted)' },
     ]),

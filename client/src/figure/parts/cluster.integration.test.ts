@@ -25,7 +25,7 @@ function createActors(count: number): readonly ClusterActor[] {
     isSelf: i === 0,
     isLeader: count <= 9,
     role: { text: 'candidate, term 12' },
-    status: countTowardsQuorum('votes', 2, 3),
+    status: countTowardsQuorum('acks', 2, 3),
   }));
 }
 
@@ -61,8 +61,8 @@ test.each([3, 4])('shows the value, role and count of each of %i nodes on a phon
 test('keeps the counts of five nodes on a phone, and a count’s noun on a laptop', () => {
   const listCounts = (count: number, box: typeof phone) =>
     new Set(listTexts(cluster({ actors: createActors(count) }), box).filter((text) => text.startsWith('2')));
-  expect(listCounts(5, { ...phone, height: 200 })).toEqual(new Set(['2/3 votes']));
-  expect(listCounts(4, { ...phone, width: 580, height: 380 })).toEqual(new Set(['2/3 votes']));
+  expect(listCounts(5, { ...phone, height: 200 })).toEqual(new Set(['2/3 ACKs']));
+  expect(listCounts(4, { ...phone, width: 580, height: 380 })).toEqual(new Set(['2/3 ACKs']));
 });
 
 test('keeps every node in its place, whatever it shows', () => {

@@ -24,7 +24,7 @@ export type Detail = {
   readonly isEnclosed?: boolean;
   readonly isBold?: boolean;
   readonly isStruck?: boolean;
-  /** Draws the text on a solid background, which marks the viewer's own node. */
+  /** Frames the text, which marks the viewer's own node. A solid background would mean a leader. */
   readonly isBadge?: boolean;
   readonly icon?: { readonly width: number; draw(left: Point): readonly Shape[] };
 };
@@ -34,7 +34,7 @@ const dotWidth = 10;
 const maxDots = 7;
 const badgePadding = 7;
 
-/** Returns a count such as "2 votes, needs 3", with a dot for each member of the quorum. Its shortest form is "2/3". */
+/** Returns a count such as "2 votes, needs 3", with a dot for each member of the quorum. It shortens to "2/3 votes". */
 export function countTowardsQuorum(
   what: keyof typeof figureText.value.counted,
   count: number,
@@ -42,6 +42,8 @@ export function countTowardsQuorum(
 ): Detail {
   const { counted, tally, fraction } = figureText.value;
   const shown = Math.min(count, needed);
+  // Beside a value, a count without its noun would seem to count the copies of that value.
+  const countsValue = what === 'copies' || what === 'accepts' || what === 'acks';
   // The size of a quorum comes from another tab.
   const total = Math.max(count, needed);
   const dotCount = total <= maxDots ? total : 0;
@@ -51,7 +53,10 @@ export function countTowardsQuorum(
     );
   return {
     text: tally(count, needed, counted[what](count)),
-    shortForms: [fraction(shown, needed, counted[what](needed)), `${shown}/${needed}`],
+    shortForms: [
+      fraction(shown, needed, counted[what](needed)),
+      ...(countsValue ? [`${shown}/${needed}`] : []),
+    ],
     tone: 'plain',
     isBold: true,
     icon: { width: dotCount * dotWidth, draw },
@@ -92,7 +97,10 @@ export function drawDetail(detail: Detail, left: Point): readonly Shape[] {
   const { text, icon, isBadge, shortForms: _, tone = 'muted', ...style } = detail;
   if (isBadge) {
     const box = { x: left.x, y: left.y - 7.5, width: measureDetail(detail), height: 15 };
-    return [drawBox(box, 'solid', tone, 8), drawText(text, getCentre(box), { ...style, on: tone })];
+    return [
+      drawBox(box, 'card', tone, 8),
+      drawText(text, getCentre(box), { ...style, tone, isEnclosed: true }),
+    ];
   }
   const x = left.x + (icon === undefined ? 0 : icon.width + iconGap);
   return [...(icon?.draw(left) ?? []), drawText(text, { x, y: left.y }, { ...style, tone, align: 'start' })];

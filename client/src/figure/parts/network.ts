@@ -2,9 +2,11 @@ import type { Panel } from '../figure.js';
 import {
   type Box,
   centreBox,
+  clamp,
   drawBox,
   drawLine,
   drawText,
+  getCentre,
   lineHeight,
   moveInside,
   type Point,
@@ -80,9 +82,16 @@ function listArrows({ arrows = [], isNumbered }: Network): readonly Arrow[] {
   }));
 }
 
-function placeActor(actor: Actor & Place, { width, rowCount }: CardSize, panel: Box): PlacedActor {
+function placeActor(actor: Actor & Place, { width: minWidth, rowCount }: CardSize, panel: Box): PlacedActor {
   const centre = { x: panel.x + actor.x * panel.width, y: panel.y + actor.y * panel.height };
-  const place = (size: Size): Box => moveInside(centreBox(centre, size), panel);
+  // A panel that is larger than a phone's gives its cards more padding, and a margin.
+  const spare = { x: clamp((panel.width - 380) / 8, 0, 24), y: clamp((panel.height - 300) / 8, 0, 20) };
+  const bounds = centreBox(getCentre(panel), {
+    width: panel.width - spare.x,
+    height: panel.height - 2 * spare.y,
+  });
+  const width = minWidth + Math.min(spare.x, minWidth / 5);
+  const place = (size: Size): Box => moveInside(centreBox(centre, size), bounds);
   if (actor.isClient) {
     const box = place(measureClient(actor, listLines(actor)));
     return { id: actor.id, box, shapes: drawClient(actor, box, listLines(actor)) };

@@ -1,12 +1,10 @@
-import type { ComponentChildren } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
-import { getValueTone } from '../../figure/value-tone.js';
 import { Button } from '../../ui/Button.js';
 import { useIsLarge } from '../../ui/hooks/media-queries.js';
 import { useSize } from '../../ui/hooks/observers.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { getEpochColourCssVar } from '../../ui/theme.js';
 import { isShowingNow } from '../actions/run-actions.js';
+import { colourValue } from '../colour-value.js';
 import { Slot } from '../feature.js';
 import { dismissViolation } from '../safety/describe-violation.js';
 import { safetyText } from '../safety/text.js';
@@ -43,27 +41,18 @@ export function Headline({ replacement }: { readonly replacement?: string | unde
             {/* A teacher hides an offensive word here. Friends would do so only by accident. */}
             <Sentence
               text={text}
-              quote={(word) => markValue(word, isAmongFriends ? word : <UserText text={word} />)}
+              quote={(word) => colourValue(word, isAmongFriends ? word : <UserText text={word} />)}
             />
           </h1>
         )}
         {/* The reason may contain a countdown, so it is announced only together with a new sentence. */}
         <p aria-live="off">
-          <Sentence text={why} quote={(word) => markValue(word, word)} />
+          <Sentence text={why} quote={(word) => colourValue(word)} />
           {(isViolation || (headline?.isAboutLie && !isReplaced)) && <Slot name="afterLie" />}
         </p>
       </div>
       {isViolation && <ViolationButtons />}
     </section>
-  );
-}
-
-/** Shows a quoted value in the colour that it has in the logs. */
-function markValue(value: string, content: ComponentChildren) {
-  return (
-    <span class="quoted-value" style={{ '--value': getEpochColourCssVar(getValueTone(value)) }}>
-      {content}
-    </span>
   );
 }
 

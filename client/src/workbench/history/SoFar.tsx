@@ -1,11 +1,10 @@
 import { computed, useComputed, useSignal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
 import type { ReplayRange } from '../../cluster/state/timeline/timeline-position.js';
-import { getValueTone } from '../../figure/value-tone.js';
 import { Button } from '../../ui/Button.js';
 import { HistoryIcon } from '../../ui/icons.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { getEpochColourCssVar } from '../../ui/theme.js';
+import { colourValue } from '../colour-value.js';
 import { useStores } from '../stores/index.js';
 import { getTimeline } from '../stores/timeline.js';
 import { getReplayRange, isStored, listOutcomes, type Outcome } from './outcomes.js';
@@ -74,10 +73,6 @@ function useOutcomes(): readonly Outcome[] {
 
 function getKey({ atMs, text }: Outcome): string {
   return `${atMs} ${text}`;
-}
-
-function colourValue(value: string) {
-  return <span style={{ color: getEpochColourCssVar(getValueTone(value)) }}>{value}</span>;
 }
 
 /** Opens "So far" on a screen that has no space for it beside the picture. */

@@ -89,7 +89,9 @@ function describeRole(
   { text, figure }: PictureSource,
 ): Detail {
   const role = look === 'stale-leader' && !figure.isLeaderless ? text.wording.staleLeader : own.role;
-  if (byzantineStrategies === null) return { text: [role, own.epoch].filter(Boolean).join(', ') };
+  const withEpoch = (name: string): string => [name, own.epoch].filter(Boolean).join(', ');
+  // Of two leaders, the epoch says which one is stale.
+  if (byzantineStrategies === null) return { text: withEpoch(role), shortForms: [withEpoch(own.role)] };
   const { strategies, byzantine } = byzantineStateText.value;
   const behaviour = byzantineStrategies.map((each) => strategies[each].label).join(', ') || byzantine;
   return { text: [behaviour, role].filter(Boolean).join(', '), tone: 'fault' };
@@ -117,7 +119,10 @@ function describeFault(member: Member, source: PictureSource): Detail | undefine
       fault.kind !== 'clock' && fault.kind !== 'cut' && fault.from === id ? text.faults[fault.kind] : [],
     ),
   ];
-  return labels.length === 0 ? undefined : { text: [...new Set(labels)].join(', '), tone: 'fault' };
+  if (labels.length === 0) return undefined;
+  // The short form leaves space for the value that differs.
+  const shortForms = labels.includes(text.diverged) ? [text.differs] : [];
+  return { text: [...new Set(labels)].join(', '), shortForms, tone: 'fault' };
 }
 
 function describeMembership({ membershipRole }: Member): Detail | undefined {

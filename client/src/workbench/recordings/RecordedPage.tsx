@@ -43,9 +43,9 @@ export function RecordedPage({ runs }: { readonly runs: RecordingLoader }) {
       <Header>
         <ContentsLink />
         {recorded !== null && (
-          <span class="chip run">
+          <span class="chip">
             <strong>{getProtocolName(recorded.protocol)}</strong>{' '}
-            <span>
+            <span class="recorded-roles">
               {getRunProtocol(stores.cluster).describeRoles?.(recorded.voters, recorded.options) ??
                 runControlsText.value.voters(recorded.voters.length)}
             </span>

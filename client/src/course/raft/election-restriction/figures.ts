@@ -18,7 +18,7 @@ import {
 const places = {
   leader: { x: 0.13, y: 0.1 },
   successor: { x: 0.87, y: 0.1 },
-  behind: { x: 0.58, y: 0.9 },
+  behind: { x: 0.58, y: 0.9, card: { width: 152, rowCount: 2 } },
   client: { x: 0.08, y: 0.9 },
 };
 

@@ -4,8 +4,6 @@ import { hasNode, pickNodes } from '../../../activities/lesson/node-set.js';
 import { slowMotionTransitMs } from '@quorate/runtime';
 import { expect } from 'vitest';
 import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
-import { drawFigure, minCanvases } from '../../../figure/figure.js';
-import { drawNextElection } from './figures.js';
 import { leaderElection } from './lesson.js';
 
 function listTimesLeft(labels: readonly string[]): readonly number[] {
@@ -49,11 +47,6 @@ testExperiment(leaderElection, ({ value, result, run }) => {
       ? roles.map(() => 'candidate')
       : ['follower', 'follower', 'leader'].slice(-roles.length),
   );
-  // The running nodes support one node, so the figure has one colour, unless a lone leader has nothing to show.
-  const colours = drawFigure(drawNextElection(run), minCanvases.tall).flatMap((shape) =>
-    'tone' in shape && typeof shape.tone === 'number' ? shape.tone : [],
-  );
-  expect(new Set(colours).size).toBe(result.outcome === 'alone' ? 0 : Math.min(1, roles.length));
   expect(run.messages('RequestVote').some(({ epoch }) => epoch > 1)).toBe(
     hasNode(value, 0) && roles.length > 0,
   );

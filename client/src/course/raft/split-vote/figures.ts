@@ -2,7 +2,7 @@ import { type Figure, type Panel, withTitle } from '../../../figure/figure.js';
 import { type BarRow, bars } from '../../../figure/parts/bars.js';
 import { logs } from '../../../figure/parts/logs.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
-import { drawVotes, findVote, getCandidateTone } from '../election-panels.js';
+import { drawVotes, findVote } from '../election-panels.js';
 import { timeoutRange } from '../elections.js';
 import { sampleSize } from './sample-elections.js';
 import { type Sample, text } from './text.js';
@@ -41,13 +41,13 @@ function drawVoteTable(run: TracedRun): Panel {
     name: run.nameOf(node),
     cells: terms.map((term) => {
       const vote = findVote(run, node, term);
-      return vote === undefined ? {} : { text: run.nameOf(vote), tone: getCandidateTone(run, vote) };
+      return vote === undefined ? {} : { text: run.nameOf(vote), tone: 'plain' as const };
     }),
   }));
   const winners = terms.map((term) => {
     const winner = run.eventsOf('role').find(({ role, epoch }) => role === 'leader' && epoch === term);
     if (winner !== undefined)
-      return { text: run.nameOf(winner.node), tone: getCandidateTone(run, winner.node), isCommitted: true };
+      return { text: run.nameOf(winner.node), tone: 'plain' as const, isCommitted: true };
     const refusals = run.notes('vote-refused').filter(({ data }) => data['term'] === term);
     return refusals.length < 2 ? {} : { text: labels.nobody, tone: 'plain' as const };
   });

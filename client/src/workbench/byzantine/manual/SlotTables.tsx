@@ -3,7 +3,7 @@ import { type ManualPhase, manualPhases } from '@quorate/runtime/faults';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { usePeriodicRerender } from '../../../ui/hooks/timers.js';
-import { getEpochColourCssVar } from '../../../ui/theme.js';
+import { getValueColour } from '../../../ui/theme.js';
 import { useCluster, useRoster } from '../../stores/index.js';
 import { manualText, phaseNames } from '../text.js';
 import { findRequest, listSenders, type RequestIndex, type SlotHistory } from './slot-messages.js';
@@ -113,7 +113,7 @@ function RequestCell({ request }: { readonly request: RequestIndex | null }) {
     <td>
       <span
         class={`slot-request ${request === null ? '' : 'valued'}`}
-        style={{ '--request-colour': getEpochColourCssVar(getValueTone(request === 0 ? 'pizza' : 'tea')) }}
+        style={{ '--request-colour': getValueColour(getValueTone(request === 0 ? 'pizza' : 'tea')) }}
       >
         {formatRequest(request)}
       </span>
