@@ -77,12 +77,12 @@ export function clusterLogs({ rows: given, leader, heading, columns }: ClusterLo
     const hasLegend = hasProgress && used + legendHeight <= box.height + 1;
     return [
       ...bands.flatMap((band, i) =>
-        drawBand(band, { ...box, y: box.y + i * height, height: height - bandGap }),
+        drawBand(band, { ...box, y: box.y + i * height, height: height - bandGap }, hasLegend),
       ),
       ...(hasLegend ? drawLegend(leader ?? '', { ...box, y: box.y + used, height: legendHeight }) : []),
     ];
   };
-  const drawBand = (shown: readonly Column[], box: Box) => {
+  const drawBand = (shown: readonly Column[], box: Box, hasLegend: boolean) => {
     const filled = rows.map((row) => ({
       ...row,
       cells: shown.map(({ index, width }) => abbreviate(row.getCell(index), width)),
@@ -97,6 +97,7 @@ export function clusterLogs({ rows: given, leader, heading, columns }: ClusterLo
       heading,
       nameWidth,
       legend: null,
+      showsProgress: hasLegend,
     }).draw(box);
   };
   const getContentKey = (): string => {

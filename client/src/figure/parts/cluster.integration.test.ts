@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findCoveredShapes } from '../../../testing/lessons/check-figure.js';
 import type { Panel } from '../figure.js';
-import { centreBox, getCentre, measureDistance, measureOverlap } from '../shapes.js';
+import { centreBox, fontSize, getCentre, measureDistance, measureOverlap } from '../shapes.js';
 import { measureCardHeight } from './card.js';
 import { type ClusterActor, cluster } from './cluster.js';
 import {
@@ -197,15 +197,27 @@ test('gives the commands the space, and labels the other entries only on a lapto
   expect(listEntries(470)).toEqual(['Ada', 't1 pizza', 'no-op', '+ Lea', 'duplicate', 't2 tea']);
 });
 
-test.each([0, 3, 4, 8, 40])('has space for nextIndex after %i entries', (length) => {
+test.each([0, 3, 4, 8, 40])('draws nextIndex after %i entries only with its legend', (length) => {
   const row = { ...createRow('Jun', length), progress: { match: length, next: length + 1 } };
   for (const height of [measureClusterLogs(1), phone.height]) {
     const draw = (each: typeof row | ReturnType<typeof createRow>) =>
       clusterLogs({ heading: '', rows: [each] }).draw({ ...phone, height });
     const hasLegend = height === phone.height;
     // Two marks, and the legend's two marks and three texts.
-    expect(draw(row).length - draw(createRow('Jun', length)).length).toBe(hasLegend ? 7 : 2);
+    expect(draw(row).length - draw(createRow('Jun', length)).length).toBe(hasLegend ? 7 : 0);
   }
+});
+
+test('draws matchIndex and nextIndex below the text of the entry that they are in', () => {
+  const getCell = (index: number) => (index > 4 ? {} : { memberChanges: ['+ Lea'], kind: 'config' });
+  const row = { name: 'Jun', length: 4, getCell, progress: { match: 2, next: 3 } };
+  const shapes = clusterLogs({ heading: '', rows: [row] }).draw({ ...phone, width: 470 });
+  const entry = shapes.find((shape) => shape.type === 'text' && shape.text === '+ Lea');
+  if (entry?.type !== 'text') expect.fail('the entry has no text');
+  const paths = shapes.flatMap((shape) => (shape.type === 'path' ? shape.d : [])).join('\n');
+  const dotTop = Number(/ ([\d.]+)h0a/.exec(paths)?.[1]);
+  const arrowTop = Number(/ ([\d.]+)v-8m/.exec(paths)?.[1]) - 8;
+  expect(Math.min(dotTop, arrowTop)).toBeGreaterThan(entry.y + fontSize / 2);
 });
 
 test('marks matchIndex and nextIndex inside a column of several configuration entries', () => {

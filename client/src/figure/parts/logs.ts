@@ -65,6 +65,8 @@ export type Logs = {
   readonly legend?: string | null;
   /** Reserves a line in each row for overwritten and skipped entries. */
   readonly hasHistory?: boolean;
+  /** Draws the cells' marks of matchIndex and nextIndex, which the caller must explain. */
+  readonly showsProgress?: boolean;
   readonly noteWidth?: number;
   /** The width of each column, if they differ. A column that is too narrow for text shows only colours. */
   readonly widths?: readonly number[];
@@ -115,7 +117,7 @@ export function logs(spec: Logs): Panel {
       return [
         ...drawDetail({ text: name, isBold: true, isBadge: isSelf, tone }, { x: box.x, y: y + height / 2 }),
         ...headings.flatMap((_, i) => drawMarkedCell(cells[i] ?? {}, getBox(i), spec)),
-        ...cells.flatMap((cell, i) => drawProgress(cell, getBox(i))),
+        ...(spec.showsProgress ? cells.flatMap((cell, i) => drawProgress(cell, getBox(i))) : []),
         ...(note === undefined ? [] : drawDetail(note, { x: getX(headings.length) + 6, y: y + height / 2 })),
       ];
     };
@@ -181,10 +183,12 @@ function drawProgress(
   { x, y, width, height }: Box,
 ): readonly Shape[] {
   const getX = (fraction: number): number => x - 2 + fraction * (width + 4);
-  const nextY = y + ((text ?? overwritten) === undefined ? height / 2 : height - 1);
+  // A mark inside an entry goes below the text.
+  const getY = (fraction: number): number =>
+    y + ((text ?? overwritten) === undefined || Number.isInteger(fraction) ? height / 2 : height + 2);
   return [
-    ...(matchAt === undefined ? [] : [drawMatchIndex({ x: getX(matchAt), y: y + height / 2 })]),
-    ...(nextAt === undefined ? [] : [drawNextIndex({ x: getX(nextAt), y: nextY })]),
+    ...(matchAt === undefined ? [] : [drawMatchIndex({ x: getX(matchAt), y: getY(matchAt) })]),
+    ...(nextAt === undefined ? [] : [drawNextIndex({ x: getX(nextAt), y: getY(nextAt) })]),
   ];
 }
 
