@@ -7,6 +7,7 @@ import { Sentence } from '../../ui/Sentence.js';
 import { colourValue } from '../colour-value.js';
 import { useStores } from '../stores/index.js';
 import { getTimeline } from '../stores/timeline.js';
+import { listMilestones } from './milestones.js';
 import { getReplayRange, isStored, listOutcomes, type Outcome } from './outcomes.js';
 import { historyText } from './text.js';
 import './so-far.css';
@@ -32,7 +33,7 @@ export function SoFar() {
     const key = getKey(outcome);
     const sentence = <Sentence text={outcome.text} quote={colourValue} />;
     return (
-      <li key={key}>
+      <li key={key} data-violation={outcome.isViolation}>
         {isStored(stores, outcome) ? (
           <button type="button" aria-current={key === current} onClick={() => replay(outcome)}>
             {sentence}
@@ -64,8 +65,15 @@ function useOutcomes(): readonly Outcome[] {
     const kinds = computed(() =>
       [...timelineView.value.narration.nodeTable.values()].map(({ kind }) => kind).join(),
     );
+    const voters = computed(() => stores.cluster.status.value.voters.join());
+    const milestones = computed(() => {
+      void [timelineView.value, stores.viewStore.safety.value];
+      return listMilestones(stores)
+        .map(({ text }) => text)
+        .join();
+    });
     return computed(() => {
-      void [events.value, kinds.value];
+      void [events.value, kinds.value, voters.value, milestones.value];
       return listOutcomes(stores);
     });
   }, [stores]).value;

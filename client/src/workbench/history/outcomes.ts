@@ -1,5 +1,6 @@
 import { untracked } from '@preact/signals';
 import { slowMotionTransitMs } from '@quorate/runtime';
+import type { CommandLogEntry } from '../../cluster/state/narration/command-entry.js';
 import { isSilentOutage } from '../../cluster/state/narration/current-state.js';
 import { classifyPartition } from '../../cluster/state/narration/cuts.js';
 import type { Narration } from '../../cluster/state/narration/narration-state.js';
@@ -8,18 +9,18 @@ import type { CutLinks, TimelineEvent } from '../../cluster/state/timeline/timel
 import type { ReplayRange } from '../../cluster/state/timeline/timeline-position.js';
 import { clusterToLocalTime, localToClusterTime } from '../../cluster/state/view-state/clock.js';
 import { eventText } from '../../protocols/common/text.js';
+import { listAgreementViolations } from '../../room/observation/index.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { joinSentences, markUpNodeName } from '../../ui/text/sentence.js';
 import { getQuorumConfig, getRunProtocolText } from '../run-protocol.js';
-import type { Stores } from '../stores/index.js';
+import { isSpare, listMilestones, type Milestone, type Source } from './milestones.js';
 import { historyText } from './text.js';
-
-type Source = Stores<'cluster' | 'viewStore' | 'roster'>;
 
 /** One line of "So far". `untilMs` is infinite for a cause that nothing has followed yet. */
 export type Outcome = EventPeriod & {
   /** A sentence with the markup that `Sentence` renders. */
   readonly text: string;
+  readonly isViolation: boolean;
 };
 
 /** Maximum number of timeline events that are listed. */
@@ -28,7 +29,8 @@ const maxEvents = 60;
 const readableSpeed = 1 / 40;
 
 /** The kinds of event whose replay shows what followed them. The replay of any other shows what led up to it. */
-const causes: ReadonlySet<TimelineEvent['kind']> = new Set([
+const causes: ReadonlySet<(TimelineEvent | Milestone)['kind']> = new Set([
+  'byzantine',
   'crashed',
   'restarted',
   'cut',
@@ -41,21 +43,46 @@ const causes: ReadonlySet<TimelineEvent['kind']> = new Set([
 /** Returns the latest outcomes of the displayed run, oldest first. */
 export function listOutcomes(stores: Source): readonly Outcome[] {
   const { narration, clock } = stores.viewStore.timelineView.peek();
-  const events = narration.events.slice(-maxEvents).flatMap(separateCommits);
+  const events: ((TimelineEvent & { readonly text: string }) | Milestone)[] = narration.events
+    .slice(-maxEvents)
+    .flatMap((event) => omitReplacedSpares(stores, event))
+    .flatMap(separateCommits)
+    .map((event) => ({ ...event, text: describeTimelineEvent(stores, event) }));
+  // The timeline's order is not always that of its times, so it must not be sorted.
+  for (const milestone of listMilestones(stores))
+    events.splice(events.findLastIndex(({ atMs }) => atMs <= milestone.atMs) + 1, 0, milestone);
   return events.map((event, i) => {
-    const { atMs } = event;
-    const text = describeTimelineEvent(stores, event);
+    const { atMs, text } = event;
+    const line = { text, atMs, isViolation: event.kind === 'violated' };
     if (causes.has(event.kind)) {
       const untilMs = events.slice(i).find((later) => later.atMs > atMs)?.atMs ?? Number.POSITIVE_INFINITY;
-      return { text, sinceMs: Math.max(0, atMs - slowMotionTransitMs / 2), atMs, untilMs };
+      return { ...line, sinceMs: Math.max(0, atMs - slowMotionTransitMs / 2), untilMs };
     }
     // A command's request takes one message delay to reach the leader, which then writes the entry.
     const sinceMs =
       event.kind === 'committed'
         ? Math.min(atMs, localToClusterTime(clock, event.entry.seenMs)) - 1.5 * slowMotionTransitMs
         : (events.slice(0, i).findLast((earlier) => earlier.atMs < atMs)?.atMs ?? 0);
-    return { text, sinceMs: Math.max(0, sinceMs), atMs, untilMs: atMs };
+    return { ...line, sinceMs: Math.max(0, sinceMs), untilMs: atMs };
   });
+}
+
+/** Removes from an outage the spares that stopped because they were no longer voters. */
+function omitReplacedSpares(stores: Source, event: TimelineEvent): readonly TimelineEvent[] {
+  if (event.kind !== 'crashed') return [event];
+  const { narration } = stores.viewStore.timelineView.peek();
+  const { voters } = stores.cluster.status.peek();
+  const isReplaced = (node: string): boolean =>
+    isSpare(stores, node) &&
+    !voters.includes(node) &&
+    narration.nodeTable.get(node)?.ending?.kind !== 'crashed' &&
+    !hasReturned(narration, node, event.atMs);
+  const nodes = event.nodes.filter((node) => !isReplaced(node));
+  return nodes.length === 0 ? [] : [{ ...event, nodes }];
+}
+
+function hasReturned({ events }: Narration, node: string, sinceMs: number): boolean {
+  return events.some((event) => event.kind === 'restarted' && event.node === node && event.atMs >= sinceMs);
 }
 
 /** Splits merged commits into an event for each of the latest, and one for all that precede them. */
@@ -113,11 +140,17 @@ export function describeTimelineEvent(stores: Source, event: TimelineEvent): str
         }),
       );
     }
-    case 'restarted':
-      return text[event.isReconnection ? 'reconnected' : 'restarted'](name(event.node));
+    case 'restarted': {
+      if (event.isReconnection) return text.reconnected(name(event.node));
+      // A page that was closed has no record of its own crash.
+      const { events } = viewStore.timelineView.peek().narration;
+      const isCrashListed = events.some((each) => each.kind === 'crashed' && each.nodes.includes(event.node));
+      return text[isCrashListed ? 'restarted' : 'crashedAndRestarted'](name(event.node));
+    }
     case 'committed': {
       const { author, text: command } = event.entry;
       if (event.count > 1) return text.commands(event.count);
+      if (isCorrupted(stores, event.entry)) return text.disputed(quoteUserText(command));
       return author === roster.self?.id
         ? wording.ownCommitted(quoteUserText(command))
         : wording.committed(name(author), quoteUserText(command));
@@ -144,13 +177,19 @@ export function describeTimelineEvent(stores: Source, event: TimelineEvent): str
   }
 }
 
+/** Returns whether agreement is violated, and some node has received another command or a no-op in an entry's place. */
+function isCorrupted({ viewStore }: Source, { index, epoch, isDisputed }: CommandLogEntry): boolean {
+  const { internalEntries } = viewStore.timelineView.peek().narration;
+  return (
+    (isDisputed === true || internalEntries.get(index)?.has(epoch) === true) &&
+    listAgreementViolations(viewStore.safety.peek()).length > 0
+  );
+}
+
 /** Returns what an outage that began at `atMs` has turned out to be. The trace shows every outage as a crash. */
 function classifyOutage(narration: Narration, node: string, atMs: number): 'crashed' | 'silent' | 'left' {
-  const hasReturned = narration.events.some(
-    (event) => event.kind === 'restarted' && event.node === node && event.atMs >= atMs,
-  );
   const { kind = 'gone' } = narration.nodeTable.get(node) ?? {};
-  if (kind === 'gone' && !hasReturned) return 'left';
+  if (kind === 'gone' && !hasReturned(narration, node, atMs)) return 'left';
   return isSilentOutage(narration, node, atMs) ? 'silent' : 'crashed';
 }
 

@@ -12,6 +12,15 @@ export const historyText = defineText('history', {
   silent: (names: readonly string[]) => `${summarizeNames(names)} stopped responding.`,
   left: (names: readonly string[]) => `${summarizeNames(names)} left the cluster.`,
   restarted: (node: string) => `${node} restarted.`,
+  crashedAndRestarted: (node: string) => `${node} crashed and restarted.`,
+  joined: (node: string) => `${node} joined as a voter.`,
+  byzantine: {
+    silent: (node: string) => `${node} started withholding messages.`,
+    equivocating: (node: string) => `${node} started lying.`,
+    'forge-votes': (node: string) => `${node} started forging votes.`,
+    colluding: (node: string) => `${node} started colluding.`,
+  },
+  disputed: (word: string) => `Some nodes received “${word}”, but others got something else.`,
   reconnected: (node: string) => `${node} came back.`,
   partitioned: (names: readonly string[]) =>
     `A partition separated ${summarizeNames(names)} from the others.`,

@@ -1,7 +1,7 @@
 import type { Epoch, Index, NodeId } from '@quorate/protocols/core';
 import type { InternalLogEntryKind, TraceEvent } from '@quorate/runtime/trace';
 import type { KnownNode, NodeKnowledge, NodeTable } from '../../../room/observation/index.js';
-import type { CutLinks, TimelineEvent } from '../timeline/timeline-events.js';
+import type { CutLinks, EventTime, TimelineEvent } from '../timeline/timeline-events.js';
 import type { CommandLogEntry } from './command-entry.js';
 import type { AcceptedProposals } from './proposals.js';
 
@@ -49,6 +49,8 @@ export type Narration<Node extends NodeKnowledge = NodeKnowledge> = {
   readonly notes: readonly StoredTraceNote[];
   /** The most recent messages of a broadcast protocol, keyed by a string that identifies each message. */
   readonly broadcasts: ReadonlyMap<string, TrackedBroadcast>;
+  /** When each node that was added during the run was first reported to be a voter. */
+  readonly joins: ReadonlyMap<NodeId, EventTime>;
   /** The timeline events, oldest first. */
   readonly events: readonly TimelineEvent[];
 };
@@ -68,5 +70,6 @@ export const emptyNarration: Narration = {
   proposals: new Map(),
   notes: [],
   broadcasts: new Map(),
+  joins: new Map(),
   events: [],
 };

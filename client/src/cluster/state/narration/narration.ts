@@ -82,9 +82,28 @@ export function applyNodeInput(
   if (ended !== begun && begun !== undefined)
     next = withTimelineEvent(next, { ...when, kind: 'elected', node, epoch: begun, untilMs: null });
   if (after.observation === before?.observation) return next;
+  next = detectJoins(next, node, before?.observation?.voters, when);
   // An entry that a node has lost in a crash was not overwritten.
   const earlier = before?.traced?.incarnation === after.incarnation ? before.observation : null;
   return detectCommits(detectOverwrites(next, node, earlier, when), when);
+}
+
+/** Records the voters that a node's latest report has added to its `earlier` ones. */
+function detectJoins(
+  narration: Narration,
+  node: NodeId,
+  earlier: readonly NodeId[] | undefined,
+  when: EventTime,
+): Narration {
+  const { nodeTable, joins } = narration;
+  const voters = nodeTable.get(node)?.observation?.voters;
+  if (earlier === undefined || voters === undefined) return narration;
+  // To a newcomer, the founding voters are new as well.
+  const added = voters
+    .filter((voter) => !earlier.includes(voter) && !joins.has(voter) && nodeTable.has(voter))
+    .filter((voter) => voter === node || earlier.includes(node));
+  if (added.length === 0) return narration;
+  return { ...narration, joins: new Map([...joins, ...added.map((voter) => [voter, when] as const)]) };
 }
 
 /** Returns the crash or the return of a server that a change of its entry shows, if any. */
