@@ -74,6 +74,15 @@ for (const [width, height] of [
     await expect(page.locator('.messages-diagram svg')).toContainText('Append');
   });
 
+test('a window of 720 px gives the logs its whole width below the nodes', async ({ page }) => {
+  await page.setViewportSize({ width: 720, height: 650 });
+  await open(page, 'tabs=9&fixture=healed');
+  await page.locator('body[data-fixture=ready]').waitFor();
+  const logs = page.locator('.logs-picture');
+  await expect(logs).toBeInViewport({ ratio: 0.99 });
+  expect((await logs.boundingBox())?.width).toBeGreaterThan(650);
+});
+
 test('a phone opens the earlier outcomes from the sentence, and replays one', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await open(page, 'tabs=9&fixture=healed');
