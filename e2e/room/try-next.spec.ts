@@ -38,6 +38,7 @@ async function closeLeader(page: Page, url: string): Promise<void> {
   await tab.close();
   await expect(getNarration(page)).toContainText(/(crashed|closed).*the new leader/, patiently);
   await expect(getCard(page)).toContainText('Will the old leader lead again?', patiently);
+  await expect(getCard(page)).toContainText('The others still have “pizza”.', patiently);
 }
 
 test('a lone visitor closes a real leader’s tab with the third action, and a reload keeps the progress', async ({
@@ -99,6 +100,7 @@ test('on a phone, the card keeps its place, and can be skipped, hidden and shown
   await card.getByLabel('Skip or hide').click();
   await card.getByRole('button', { name: 'Skip this experiment' }).click();
   await expect(card).toContainText('Who will lead next?', patiently);
+  await expect(card).not.toContainText('must store it');
   expect(await card.boundingBox()).toEqual(place);
   await card.getByLabel('Skip or hide').click();
   await card.getByRole('button', { name: 'Hide suggestions' }).click();

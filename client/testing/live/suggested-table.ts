@@ -1,4 +1,5 @@
 import { expect, vi } from 'vitest';
+import { describeAnswer, noAttempts, trackAttempts } from '../../src/classroom/try-next/answers.js';
 import { chooseSuggestion, type Suggestion } from '../../src/classroom/try-next/choose-suggestion.js';
 import { identify } from '../../src/classroom/try-next/experiments.js';
 import { type Presentation, presentSuggestion } from '../../src/classroom/try-next/present-step.js';
@@ -28,7 +29,10 @@ export class SuggestedTable {
   readonly phones: readonly Phone[];
   /** Each step that was taken, as the id of its experiment and its kind. */
   readonly taken: string[] = [];
+  /** Each answer that the last phone showed when a step was taken. */
+  readonly answers: string[] = [];
   readonly #transcript: string[] = [];
+  #attempts = noAttempts;
 
   constructor(size: number, seed: number) {
     vi.stubGlobal('matchMedia', () => ({ matches: true }));
@@ -84,6 +88,8 @@ export class SuggestedTable {
     const { experiment, step } = suggestion;
     const before = this.#describe(this.anyone);
     this.taken.push(`${identify(experiment)} ${step.kind}`);
+    const answer = describeAnswer(this.#attempts);
+    if (answer !== null) this.answers.push(stripMarkup(answer));
     if (step.kind === 'closeTab') this.close(this.getPhone(step.node));
     else if (step.kind === 'return') this.bringBack(this.getPhone(step.node));
     // The labs have tests of their own.
@@ -132,6 +138,9 @@ export class SuggestedTable {
     for (let ms = 0; ms < durationMs; ms += turnMs) {
       await this.room.advanceWithPromises(turnMs);
       await vi.advanceTimersByTimeAsync(turnMs);
+      const last = this.awake.at(-1);
+      const situation = last && readSituation(last.stores);
+      if (situation) this.#attempts = trackAttempts(this.#attempts, chooseSuggestion(situation), situation);
     }
   }
 

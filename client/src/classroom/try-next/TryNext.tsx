@@ -7,6 +7,7 @@ import { ActionButton, isActionAvailable } from '../../workbench/actions/action.
 import { actionText } from '../../workbench/actions/action.text.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { hideSuggestions, skipSuggestion } from './actions.js';
+import { describeAnswer, noAttempts, trackAttempts } from './answers.js';
 import { chooseSuggestion, type Suggestion } from './choose-suggestion.js';
 import { type Experiment, experiments, identify } from './experiments.js';
 import { type Presentation, presentSuggestion } from './present-step.js';
@@ -28,9 +29,11 @@ export function TryNext() {
         : presentSuggestion(stores, situation, suggestion);
   const key = JSON.stringify(suggestion && [identify(suggestion.experiment), suggestion.step]);
   const card = useSteady(key, { stepKey: key, suggestion, ...presentation });
+  const attempts = useRef(noAttempts);
+  if (situation !== null) attempts.current = trackAttempts(attempts.current, card.suggestion, situation);
   return (
     <section class="try-next" aria-label={text.title}>
-      <Card {...card} isOutdated={card.stepKey !== key} />
+      <Card {...card} answer={describeAnswer(attempts.current)} isOutdated={card.stepKey !== key} />
       <Menu label={text.options}>
         {suggestion !== null && <ActionButton action={skipSuggestion(suggestion)} />}
         <ActionButton action={hideSuggestions} />
@@ -57,11 +60,13 @@ function useSteady<Value>(key: string, value: Value): Value {
 type CardProps = Presentation & {
   readonly suggestion: Suggestion | null;
   readonly stepKey: string;
+  /** The answer to the previous experiment's question. */
+  readonly answer: string | null;
   /** True if the table has just moved on, so that a press would repeat somebody else's. */
   readonly isOutdated: boolean;
 };
 
-function Card({ stepKey: key, suggestion, isOutdated, ...presentation }: CardProps) {
+function Card({ stepKey: key, suggestion, answer, isOutdated, ...presentation }: CardProps) {
   const { instruction, question, action, confirmation, isAutomatic } = presentation;
   const stores = useStores();
   // A press concerns one step, and is forgotten when the table has moved on.
@@ -98,16 +103,26 @@ function Card({ stepKey: key, suggestion, isOutdated, ...presentation }: CardPro
   return (
     <>
       <div class="try-next-words" ref={words} tabIndex={-1} aria-live="polite" aria-atomic="true">
-        <small aria-hidden="true">{describePlace(suggestion?.experiment)}</small>
+        {(answer === null || isAsking) && (
+          <small aria-hidden="true">{describePlace(suggestion?.experiment)}</small>
+        )}
         {isAsking ? (
           <p>{actionText.value.erases}</p>
         ) : (
           <>
-            {instruction !== '' && (
-              <p class="try-next-instruction">
-                <Sentence text={instruction} />
-              </p>
-            )}
+            <div>
+              {answer !== null && (
+                <p class="try-next-answer">
+                  <span aria-hidden="true">✓ </span>
+                  <Sentence text={answer} />
+                </p>
+              )}
+              {instruction !== '' && (
+                <p class="try-next-instruction">
+                  <Sentence text={instruction} />
+                </p>
+              )}
+            </div>
             <p>
               <Sentence text={question} />
             </p>

@@ -18,7 +18,7 @@ import { openSpareInTab, reopenHolder } from '../spares/actions.js';
 import type { Suggestion } from './choose-suggestion.js';
 import { identify } from './experiments.js';
 import type { Situation } from './situation.js';
-import { lacksQuorum, type NodeStepKind, type Step } from './steps.js';
+import { isWaiting, lacksQuorum, type NodeStepKind, type Step } from './steps.js';
 import { tryNextText } from './text.js';
 
 /** A suggestion, worded for one page. */
@@ -48,9 +48,7 @@ export function presentSuggestion(
   const value = [...situation.history.committed.values()].at(-1)?.text;
   return {
     instruction:
-      suggestion.isPreparation && !['wait', 'watch'].includes(suggestion.step.kind)
-        ? text.first(instruction)
-        : instruction,
+      suggestion.isPreparation && !isWaiting(suggestion.step) ? text.first(instruction) : instruction,
     question:
       question === 'loseLeader' && value !== undefined
         ? text.keepsValue(quoteUserText(value))

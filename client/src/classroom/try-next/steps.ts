@@ -31,6 +31,11 @@ export type Need = (situation: Situation) => Step | null;
 export const watch: Step = { kind: 'watch' };
 export const wait: Step = { kind: 'wait' };
 
+/** Returns whether a step asks nothing of anybody. */
+export function isWaiting({ kind }: Step): boolean {
+  return kind === 'watch' || kind === 'wait';
+}
+
 /** Returns a step for the spares among some voters or, if there are none, for the people. Returns null for no voters. */
 export function stepFor(kind: NodeStepKind, voters: readonly Voter[]): Step | null {
   const actors = voters.some(isSpare) ? voters.filter(isSpare) : voters;

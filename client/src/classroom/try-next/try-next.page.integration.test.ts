@@ -22,6 +22,18 @@ test('four friends get from the first command to two colluding replicas, and eac
   expect(listSecondProposals()).toEqual(['pizza', 'tea']);
   await table.followUntilDone('pbft/collusion');
   expect(listSecondProposals()).toEqual(['pizza', 'soup']);
+  expect(table.answers).toEqual([
+    'A majority must store it: 3 of 4.',
+    'The others still have “pizza”.',
+    'Old leaders lead only if re-elected.',
+    'No majority, so nothing commits.',
+    '“tea” waited, and is committed.',
+    'Two can lead, in different terms.',
+    'The older term’s leader steps down.',
+    'One lying leader can break Raft.',
+    'PBFT committed despite the liar.',
+    'PBFT survived a lying primary.',
+  ]);
   expect(table.taken).toEqual([
     'raft/commit submit',
     'raft/loseLeader closeTab',

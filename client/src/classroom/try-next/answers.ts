@@ -1,0 +1,67 @@
+import { isSameRequest } from '../../cluster/state/narration/command-entry.js';
+import { quoteUserText } from '../../ui/redaction/redact.js';
+import type { Suggestion } from './choose-suggestion.js';
+import type { Experiment } from './experiments.js';
+import type { Situation } from './situation.js';
+import { isWaiting } from './steps.js';
+import { tryNextText } from './text.js';
+
+type Attempt = {
+  readonly experiment: Experiment;
+  /** The situation in which this page first suggested the experiment. */
+  readonly start: Situation;
+  /** The latest situation in which this page saw it done. A record does not count, because it may be a skip. */
+  readonly outcome: Situation | null;
+};
+
+/** The experiment that a card suggests, and the one before it. */
+export type Attempts = {
+  readonly current: Attempt | null;
+  /** It is forgotten once the table has begun `firstStep`. */
+  readonly previous: Attempt | null;
+  /** The first step that the current experiment asked anybody to take, as JSON. */
+  readonly firstStep: string | null;
+};
+
+export const noAttempts: Attempts = { current: null, previous: null, firstStep: null };
+
+/** Returns the attempts after a card has shown a suggestion in a situation. */
+export function trackAttempts(before: Attempts, shown: Suggestion | null, situation: Situation): Attempts {
+  const { current, previous, firstStep } =
+    shown?.experiment === before.current?.experiment
+      ? before
+      : {
+          current: shown && { experiment: shown.experiment, start: situation, outcome: null },
+          previous: before.current,
+          firstStep: null,
+        };
+  const observe = (attempt: Attempt | null): Attempt | null =>
+    attempt?.experiment.protocol === situation.protocol && attempt.experiment.isDone(situation)
+      ? { ...attempt, outcome: situation }
+      : attempt;
+  const step = shown === null || isWaiting(shown.step) ? null : JSON.stringify(shown.step);
+  return {
+    current: observe(current),
+    // Another page's record can arrive before this page sees the outcome.
+    previous: firstStep === null || firstStep === step ? observe(previous) : null,
+    firstStep: firstStep ?? step,
+  };
+}
+
+/** Returns the answer to the previous experiment's question, or null if there is none to show. */
+export function describeAnswer({ previous }: Attempts): string | null {
+  if (!previous?.outcome) return null;
+  const { answers, keptValue, committedValue, majority } = tryNextText.value;
+  const { experiment, start, outcome } = previous;
+  const { question } = experiment;
+  if (question === 'invite' || question === 'lab' || question === 'recover') return null;
+  if (question === 'commit') return majority(outcome.quorum, outcome.voters.length);
+  const committed = outcome.isViolated ? [] : [...outcome.history.committed.values()];
+  const latest = committed.at(-1);
+  if (question === 'loseLeader' && latest) return keptValue(quoteUserText(latest.text));
+  // A new leader may have overwritten the value that was waiting.
+  const waiting = [...start.history.uncommitted.values()];
+  const saved = committed.findLast((entry) => waiting.some((each) => isSameRequest(each, entry)));
+  if (question === 'regainQuorum' && saved) return committedValue(quoteUserText(saved.text));
+  return answers[question];
+}
