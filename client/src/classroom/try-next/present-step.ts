@@ -17,7 +17,7 @@ import { openLabs } from '../groups/actions.js';
 import { openSpareInTab, reopenHolder } from '../spares/actions.js';
 import type { Suggestion } from './choose-suggestion.js';
 import { identify } from './experiments.js';
-import type { Situation } from './situation.js';
+import { isDown, isSpare, type Situation, type Voter } from './situation.js';
 import { isWaiting, lacksQuorum, type NodeStepKind, type Step } from './steps.js';
 import { tryNextText } from './text.js';
 
@@ -71,8 +71,11 @@ function presentStep(
   switch (step.kind) {
     case 'watch':
       return { instruction: '' };
-    case 'wait':
-      return { instruction: steps.wait };
+    case 'wait': {
+      const moving = identify(experiment) === 'raft/loseLeader' ? findMovingSpare(situation) : undefined;
+      if (moving === undefined) return { instruction: steps.wait };
+      return { instruction: steps.moving(name(moving.id)), question: steps.afterMoving };
+    }
     case 'resume':
       return { instruction: steps.resume, action: togglePause };
     case 'heal':
@@ -140,6 +143,16 @@ function presentStep(
     case 'return':
       return presentReturn(stores, situation, step);
   }
+}
+
+/** Returns the spare that a lone visitor has opened in its own tab, until it leads. */
+function findMovingSpare({ aloneOn, voters, up, leader }: Situation): Voter | undefined {
+  if (aloneOn !== 'laptop') return undefined;
+  // After a reload, all of a holder's spares are missing for a moment.
+  const isOneMissing = up.length === voters.length - 1;
+  return voters
+    .filter((voter) => isSpare(voter) && !isDown(voter) && voter !== leader)
+    .find(({ id, tab, isBetweenTabs }) => id === tab || (isBetweenTabs && isOneMissing));
 }
 
 function presentReturn(

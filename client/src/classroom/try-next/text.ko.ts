@@ -80,6 +80,8 @@ export const tryNext: typeof tryNextText.value = {
     race: (one, other) => `${josa(`“${one}”`, '과/와')} ${asObject(other)} 동시에 제안하세요.`,
     partition: (side) => `${list(side)} 노드를 나머지와 분리하세요.`,
     openTab: '리더를 별도 탭으로 연 뒤 그 탭을 닫으세요.',
+    moving: (name) => `${name} 노드가 별도 탭으로 옮겨 가고 있습니다…`,
+    afterMoving: '디스크의 상태로 재시작한 뒤 리더를 넘겨받습니다.',
     takeOver: (name) => `${name} 노드가 리더를 넘겨받고 있습니다…`,
     closeTab: {
       own: '내 노드가 리더입니다. 이 탭을 닫으세요.',

@@ -82,6 +82,8 @@ export const tryNextText = defineText('tryNext', {
     race: (one: string, other: string) => `Propose “${one}” and “${other}” at once.`,
     partition: (side: Names) => `Cut ${summarizeNames(side)} off from the rest.`,
     openTab: 'Open a leader in its own tab, then close it.',
+    moving: (name: string) => `${name} is moving to its own tab…`,
+    afterMoving: 'It restarts from its disk, and is then made the leader.',
     takeOver: (name: string) => `${name} is taking over as the leader…`,
     closeTab: {
       own: 'You lead, so close this tab.',
