@@ -47,7 +47,7 @@ function listOpen({ finished, protocol: running }: Situation): readonly Experime
 }
 
 function chooseStep(
-  { protocol, needs, act }: Experiment,
+  { protocol, follows, needs, act }: Experiment,
   situation: Situation,
 ): Omit<Suggestion, 'experiment'> {
   if (protocol === null || needs.length === 0) return { step: act(situation), isPreparation: false };
@@ -59,5 +59,7 @@ function chooseStep(
     const step = need(situation);
     if (step !== null) return { step, isPreparation: true };
   }
-  return { step: act(situation), isPreparation: false };
+  const step = act(situation);
+  // A node's return is the action only of an experiment that repairs a fault.
+  return { step, isPreparation: follows === undefined && ['restart', 'return'].includes(step.kind) };
 }

@@ -44,11 +44,12 @@ export function presentSuggestion(
 ): Presentation {
   const text = tryNextText.value;
   const { instruction, ...rest } = presentStep(stores, situation, suggestion);
+  if (suggestion.isPreparation && !isWaiting(suggestion.step))
+    return { instruction: text.first(instruction), question: text.preparation, ...rest };
   const { question } = suggestion.experiment;
   const value = [...situation.history.committed.values()].at(-1)?.text;
   return {
-    instruction:
-      suggestion.isPreparation && !isWaiting(suggestion.step) ? text.first(instruction) : instruction,
+    instruction,
     question:
       question === 'loseLeader' && value !== undefined
         ? text.keepsValue(quoteUserText(value))
@@ -91,7 +92,10 @@ function presentStep(
     case 'submit': {
       const value = getValue(step.value);
       const isOthers = step.node !== undefined && step.node !== roster.self?.id;
-      if (isOthers || stores.commands.sendDisabledReason() !== null)
+      const instruction = steps.submit[kind](quoteUserText(value));
+      const canSend = stores.commands.sendDisabledReason() === null;
+      if (!canSend && situation.aloneOn !== null) return { instruction };
+      if (isOthers || !canSend)
         return {
           instruction: steps.askToSubmit(
             step.node === undefined ? null : name(step.node),
@@ -102,7 +106,7 @@ function presentStep(
         label: () => actionText.value.submit[kind],
         perform: ({ commands }) => commands.sendMessage(value),
       };
-      return { instruction: steps.submit[kind](quoteUserText(value)), action };
+      return { instruction, action };
     }
     case 'race':
       return {

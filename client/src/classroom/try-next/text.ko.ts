@@ -13,6 +13,7 @@ export const tryNext: typeof tryNextText.value = {
   show: '실험 제안 보기',
   allDone: { instruction: '제안할 실험은 여기까지입니다.', question: '또 무엇을 고장 낼 수 있을까요?' },
   first: (instruction) => `먼저 ${instruction}`,
+  preparation: '다음 실험을 위한 준비입니다.',
   questions: {
     commit: '노드 몇 개가 저장해야 할까요?',
     invite: '친구의 휴대폰도 노드가 됩니다.',

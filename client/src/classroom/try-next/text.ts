@@ -14,6 +14,8 @@ export const tryNextText = defineText('tryNext', {
   allDone: { instruction: 'That was the last suggestion.', question: 'What else can you break?' },
   /** Marks a preparation. A marked-up name keeps its capital. */
   first: (instruction: string) => `First, ${instruction.charAt(0).toLowerCase()}${instruction.slice(1)}`,
+  /** Replaces the question during a preparation. */
+  preparation: 'The next experiment needs that.',
   questions: {
     commit: 'How many nodes must store it?',
     invite: 'Each friend’s phone becomes a node.',

@@ -111,3 +111,15 @@ test('the leader is to close a tab only once a quorum would survive that', async
   await table.follow();
   expect((await table.awaitSuggestion())?.step.kind).toBe('closeTab');
 });
+
+test('a lone visitor whose node has crashed is asked to restart it, without the experiment’s question', async () => {
+  const table = await new SuggestedTable(1, 1).start();
+  await table.awaitSuggestion();
+  await table.room.waitFor(table.anyone.tab.quorate.crash());
+  expect(table.read(table.anyone)?.instruction).not.toContain('friend');
+  await table.awaitSuggestion();
+  expect(table.read(table.anyone)).toMatchObject({
+    instruction: 'First, restart your node.',
+    question: 'The next experiment needs that.',
+  });
+});
