@@ -89,25 +89,8 @@ function presentStep(
       return startRun(stores, situation.protocol, steps.startOver, actionText.value.startOver);
     case 'switch':
       return startRun(stores, step.protocol, steps.switch(getProtocolName(step.protocol)), buttons.switch);
-    case 'submit': {
-      const value = getValue(step.value);
-      const isOthers = step.node !== undefined && step.node !== roster.self?.id;
-      const instruction = steps.submit[kind](quoteUserText(value));
-      const canSend = stores.commands.sendDisabledReason() === null;
-      if (!canSend && situation.aloneOn !== null) return { instruction };
-      if (isOthers || !canSend)
-        return {
-          instruction: steps.askToSubmit(
-            step.node === undefined ? null : name(step.node),
-            quoteUserText(value),
-          ),
-        };
-      const action: Action = {
-        label: () => actionText.value.submit[kind],
-        perform: ({ commands }) => commands.sendMessage(value),
-      };
-      return { instruction, action };
-    }
+    case 'submit':
+      return presentSubmit(stores, situation, step);
     case 'race':
       return {
         instruction: steps.race(quoteUserText(getValue(1)), quoteUserText(getValue(2))),
@@ -147,6 +130,37 @@ function presentStep(
     case 'return':
       return presentReturn(stores, situation, step);
   }
+}
+
+function presentSubmit(
+  { cluster, commands, room, roster }: Stores,
+  situation: Situation,
+  step: Extract<Step, { kind: 'submit' }>,
+): StepPresentation {
+  const { steps } = tryNextText.value;
+  const { values } = getPresets(room);
+  const kind = getProtocolKind(cluster);
+  const logged = [...situation.history.committed.values()].map(({ text }) => text);
+  // Equal entries look like one entry that was stored twice, so this prefers the least recently used value.
+  const [value = ''] = values
+    .map((_, i) => values[(step.value + i) % values.length] ?? '')
+    .sort((a, b) => logged.lastIndexOf(a) - logged.lastIndexOf(b));
+  const isOthers = step.node !== undefined && step.node !== roster.self?.id;
+  const instruction = steps.submit[kind](quoteUserText(value));
+  const canSend = commands.sendDisabledReason() === null;
+  if (!canSend && situation.aloneOn !== null) return { instruction };
+  if (isOthers || !canSend)
+    return {
+      instruction: steps.askToSubmit(
+        step.node === undefined ? null : markUpNodeName(roster.nameOf(step.node)),
+        quoteUserText(value),
+      ),
+    };
+  const action: Action = {
+    label: () => actionText.value.submit[kind],
+    perform: () => commands.sendMessage(value),
+  };
+  return { instruction, action };
 }
 
 /** Returns the spare that a lone visitor has opened in its own tab, until it leads. */

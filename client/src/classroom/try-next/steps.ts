@@ -7,7 +7,7 @@ export type Step =
   | { readonly kind: 'watch' | 'wait' }
   | { readonly kind: 'resume' | 'heal' | 'invite' | 'chooseLab' | 'startOver' }
   | { readonly kind: 'switch'; readonly protocol: string }
-  /** `value` is an index into the room's preset values. Without a `node`, anybody may submit it. */
+  /** `value` is the index of the preferred one among the room's preset values. Without a `node`, anybody may submit it. */
   | { readonly kind: 'submit'; readonly value: number; readonly node?: NodeId }
   /** Two nodes propose different values at the same instant. */
   | { readonly kind: 'race'; readonly nodes: readonly NodeId[] }

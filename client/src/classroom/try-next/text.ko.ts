@@ -89,7 +89,7 @@ export const tryNext: typeof tryNextText.value = {
       spare: (name) => `리더인 ${name} 노드의 탭을 닫으세요.`,
       other: (name) => `리더인 ${name} 님이 탭을 닫을 차례입니다.`,
     },
-    return: (name) => `${name} 님이 탭을 다시 열어야 합니다.`,
+    return: (name) => `${name} 님이 방 링크를 다시 열어야 합니다.`,
     reopen: (name) => `${name} 탭을 다시 여세요.`,
     lostSpares: (spares) => `${list(spares)} 노드도 함께 다운됐습니다.`,
     crash: {

@@ -21,7 +21,7 @@ export const tryNextText = defineText('tryNext', {
     invite: 'Each friend’s phone becomes a node.',
     loseLeader: 'Who will lead next?',
     comeBack: 'Will the old leader lead again?',
-    loseQuorum: 'Can a minority commit a value?',
+    loseQuorum: 'Can Raft commit without a majority?',
     regainQuorum: 'Is the waiting value lost?',
     partition: 'Can there be two leaders at once?',
     heal: 'Which leader will step down?',
@@ -72,7 +72,7 @@ export const tryNextText = defineText('tryNext', {
     heal: 'Heal the network.',
     invite: 'Invite your friends.',
     chooseLab: 'Play a lab.',
-    startOver: 'Start over with empty logs.',
+    startOver: 'Start over.',
     switch: (protocol: string) => `Switch to ${protocol}.`,
     submit: {
       log: (value: string) => `Submit “${value}”.`,
@@ -92,7 +92,7 @@ export const tryNextText = defineText('tryNext', {
       spare: (name: string) => `${name} leads, so close ${name}’s tab.`,
       other: (name: string) => `${name} leads. Ask ${name} to close the tab.`,
     },
-    return: (name: string) => `Ask ${name} to reopen the tab.`,
+    return: (name: string) => `Ask ${name} to open the room’s link again.`,
     reopen: (name: string) => `Reopen ${name}’s tab.`,
     lostSpares: (spares: Names) => `${summarizeNames(spares)} went down with it.`,
     crash: {

@@ -123,3 +123,13 @@ test('a lone visitor whose node has crashed is asked to restart it, without the 
     question: 'The next experiment needs that.',
   });
 });
+
+test('the card asks for a value that is not yet in the log', async () => {
+  const table = await new SuggestedTable(3, 1).start();
+  await table.awaitSuggestion();
+  await table.room.waitFor(table.anyone.tab.quorate.broadcast('tea'));
+  await table.finish('raft/loseLeader', 'raft/comeBack');
+  await table.follow();
+  await table.awaitSuggestion();
+  expect(table.read(table.anyone)?.instruction).toContain('soup');
+});
