@@ -1,3 +1,5 @@
+import { signal } from '@preact/signals';
+import type { NodeId } from '@quorate/protocols/core';
 import { isTabResponding } from '../../api/availability.js';
 import type { NodeInfo } from '../../api/types.js';
 import { spareNames } from '../../room/index.js';
@@ -6,6 +8,9 @@ import { formatRoute } from '../../ui/platform/routes.js';
 import type { Action } from '../../workbench/actions/action.js';
 import { getInvitation } from '../lobby/invite/invite.js';
 import { sparesText } from './text.js';
+
+/** The spare for which this page last opened a tab. The room has no sign of the move until that tab has joined. */
+export const lastOpenedSpare = signal<NodeId | null>(null);
 
 /** The new tab takes over the node with its key and its disk, so the others see a restart. A phone would suspend this tab. */
 export function openSpareInTab(tab: NodeInfo | undefined): Action {
@@ -20,6 +25,7 @@ export function openSpareInTab(tab: NodeInfo | undefined): Action {
       // The displayed name has a suffix if a person has the same one.
       const name = spareNames.find((each) => tab?.name.startsWith(each)) ?? '';
       const url = formatRoute('join', { ...getInvitation(room), name, holder: tab?.holder ?? null });
+      lastOpenedSpare.value = tab?.id ?? null;
       // Without an opener, the tab gets a process of its own.
       window.open(url, '_blank', 'noopener');
     },

@@ -14,7 +14,7 @@ import { membershipText } from '../../workbench/membership/text.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import { getCurrentGroup, getPresets } from '../../workbench/stores/room.js';
 import { openLabs } from '../groups/actions.js';
-import { openSpareInTab, reopenHolder } from '../spares/actions.js';
+import { lastOpenedSpare, openSpareInTab, reopenHolder } from '../spares/actions.js';
 import type { Suggestion } from './choose-suggestion.js';
 import { identify } from './experiments.js';
 import { isDown, isSpare, type Situation, type Voter } from './situation.js';
@@ -164,13 +164,11 @@ function presentSubmit(
 }
 
 /** Returns the spare that a lone visitor has opened in its own tab, until it leads. */
-function findMovingSpare({ aloneOn, voters, up, leader }: Situation): Voter | undefined {
+function findMovingSpare({ aloneOn, voters, leader }: Situation): Voter | undefined {
   if (aloneOn !== 'laptop') return undefined;
-  // After a reload, all of a holder's spares are missing for a moment.
-  const isOneMissing = up.length === voters.length - 1;
   return voters
     .filter((voter) => isSpare(voter) && !isDown(voter) && voter !== leader)
-    .find(({ id, tab, isBetweenTabs }) => id === tab || (isBetweenTabs && isOneMissing));
+    .find(({ id, tab, state }) => id === tab || (state === 'starting' && id === lastOpenedSpare.value));
 }
 
 function presentReturn(

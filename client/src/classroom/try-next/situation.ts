@@ -23,8 +23,6 @@ export type Voter = {
   readonly person: NodeId;
   /** The node whose tab it goes down with. That is the node itself, unless it is a spare in its holder's tab. */
   readonly tab: NodeId;
-  /** True for a spare that has left its holder's tab, and whose own tab has yet to appear. */
-  readonly isBetweenTabs: boolean;
   /** Its current state or, unless it is up, the last one that it reported. */
   readonly observation: Observation | null;
   /** Its announced Byzantine strategies. */
@@ -87,7 +85,6 @@ export function readSituation(stores: Stores): Situation | null {
       state: getState(table.get(id), tab, roster.tab(person)),
       person,
       tab: tab?.hasOwnTab ? id : person,
-      isBetweenTabs: tab?.holder !== undefined && !tab.hasOwnTab && !isTabResponding(tab),
       observation: table.get(id)?.observation ?? null,
       strategies: own.map(({ strategy }) => strategy),
       hasLied: announcements.some(({ node }) => node === id),
