@@ -71,7 +71,10 @@ test('the suggestions alone lead from Start a cluster to two colluding replicas 
   await follow(page, 'Heal the network.');
   await follow(page, /Make .* lie\./);
   await follow(page, 'Submit “soup”.');
-  await expect(getNarration(page)).toContainText('Raft tolerates only crashes', patiently);
+  await expect(getNarration(page)).toContainText(
+    'different values, and Raft tolerates only crashes',
+    patiently,
+  );
   await follow(page, 'Switch to PBFT.');
   await follow(page, /Make .* lie\./);
   await follow(page, 'Submit “pizza”.');

@@ -35,6 +35,23 @@ it('elects a new leader when the first one crashes, and restarts the old leader 
   expect(listNodesWithRole(demo, 'follower')).toContain(leader);
 });
 
+it('keeps committing commands, and lets only one wait for a quorum', async () => {
+  const demo = new DemoCluster();
+  const [leader = ''] = listNodesWithRole(demo, 'leader');
+  const readLog = () => {
+    const { commitIndex = 0, lastIndex = 0 } = demo.displayed.readStatus().nodes[leader]?.observation ?? {};
+    return { commitIndex, lastIndex };
+  };
+  const before = readLog().commitIndex;
+  demo.play(scheduler);
+  vi.advanceTimersByTime(15_000);
+  expect(readLog()).toEqual({ commitIndex: before + 2, lastIndex: before + 2 });
+
+  for (const node of listNodesWithRole(demo, 'follower').slice(1)) await demo.toggleNode(node);
+  vi.advanceTimersByTime(30_000);
+  expect(readLog()).toEqual({ commitIndex: before + 2, lastIndex: before + 3 });
+});
+
 it('advances while it is playing, and not after it has stopped', () => {
   const demo = new DemoCluster();
   const startMs = demo.displayed.nowMs();

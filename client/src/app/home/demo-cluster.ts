@@ -16,27 +16,31 @@ const speed = 1 / 20;
 /** Virtual time that passes before the cluster is shown, in which it elects a leader. */
 const warmUpMs = 14_000;
 const commitMs = 3_000;
+/** Time between two commands, and from a press to the next one. It leaves time to read the result of an election. */
+const commandIntervalMs = 9_000;
+const firstCommandMs = 1_500;
+const values = ['pizza', 'tea', 'soup'] as const;
 
-/** The simulated Raft cluster on the home page. It starts with a leader and two committed commands. */
+/** The simulated Raft cluster on the home page. It starts with a leader and two committed commands, and submits more as it runs. */
 export class DemoCluster {
   /** The cluster for the screens to display. None of its nodes is the user's own. */
   readonly displayed: Cluster;
   readonly #cluster: SimulatedCluster;
   readonly #run: SimulatedRun;
+  #commandCount = 0;
+  #untilCommandMs = firstCommandMs;
 
   constructor() {
     const setup = { run: 'demo', protocol: 'raft', options: { fastElections: true }, speed };
     const run = new SimulatedRun(nodes, setup, { isRewindable: false });
     const cluster = new SimulatedCluster({ ...nodes, run });
-    cluster.advance(warmUpMs);
-    for (const value of [exampleValues.peek().pizza, exampleValues.peek().tea]) {
-      cluster.control
-        .broadcast(cluster.ownNode, value)
-        .catch((cause: unknown) => console.warn('The demo’s command failed:', cause));
-      cluster.advance(commitMs);
-    }
     this.#cluster = cluster;
     this.#run = run;
+    cluster.advance(warmUpMs);
+    while (this.#commandCount < 2) {
+      this.#submit(cluster.ownNode);
+      cluster.advance(commitMs);
+    }
     this.displayed = {
       ...withoutControl(cluster),
       nodes: computed(() => cluster.nodes.value.map((node) => ({ ...node, self: false }))),
@@ -53,7 +57,7 @@ export class DemoCluster {
   /** Runs the cluster in real time. Returns a function that stops its clock. */
   play(scheduler: Pick<Scheduler, 'now' | 'after'>): () => void {
     this.#perform('resume');
-    return runInRealTime(scheduler, (ms) => this.#cluster.advance(ms));
+    return runInRealTime(scheduler, (ms) => this.#advance(ms));
   }
 
   /** Pauses the run, without which the screens would keep drawing. */
@@ -65,7 +69,28 @@ export class DemoCluster {
   toggleNode(node: NodeId): Promise<void> {
     const { control, nodes } = this.#cluster;
     const isCrashed = nodes.peek().some(({ id, nodeState }) => id === node && nodeState === 'crashed');
+    this.#untilCommandMs = commandIntervalMs;
     return isCrashed ? control.restart(node) : control.crash(node);
+  }
+
+  #advance(ms: number): void {
+    this.#cluster.advance(ms);
+    this.#untilCommandMs -= ms;
+    if (this.#untilCommandMs > 0) return;
+    this.#untilCommandMs = commandIntervalMs;
+    // Without a quorum, one waiting command shows the effect, and more would only pile up.
+    const idleLeader = this.#cluster.nodes.peek().find(({ id, nodeState }) => {
+      const state = this.#cluster.readStatus().nodes[id]?.observation;
+      return nodeState === 'running' && state?.role === 'leader' && state.commitIndex === state.lastIndex;
+    });
+    if (idleLeader !== undefined) this.#submit(idleLeader.id);
+  }
+
+  #submit(node: NodeId): void {
+    const value = exampleValues.peek()[values[this.#commandCount++ % values.length] ?? 'pizza'];
+    this.#cluster.control
+      .broadcast(node, value)
+      .catch((cause: unknown) => console.warn('The demo’s command failed:', cause));
   }
 
   #perform(type: 'pause' | 'resume'): void {

@@ -143,7 +143,7 @@ function headsOf(piece: Piece, nameOf: (node: string) => string): { title: strin
     return piece.claims.map(({ reportedBy }) => ({ title: text.receivedBy(nameOf(reportedBy)), note: null }));
   return piece.statements.map(({ from }, i) => ({
     title: text.statement(i + 1),
-    note: text.passedOn(nameOf(from)),
+    note: text.copyOf(nameOf(from === piece.sender ? piece.foundBy : from)),
   }));
 }
 

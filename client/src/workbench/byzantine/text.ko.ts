@@ -62,7 +62,7 @@ export const evidence: typeof evidenceText.value = {
     `${appendKoreanParticle(name, '이/가')} 뷰 ${formatNumber(view)}, 순번 ${formatNumber(sequence)}에서 서로 모순되는 ${message} 두 개에 서명했습니다.`,
   place: (kind, a, b) => (Object.hasOwn(places, kind) ? places[kind as ClaimSlotKind](a, b) : kind),
   statement: (which) => `메시지 ${which}`,
-  passedOn: (name) => `${name}에게서 받음`,
+  copyOf: (name) => `${name}의 사본`,
   receivedBy: (name) => `${appendKoreanParticle(name, '이/가')} 받은 내용`,
   signature: '서명',
   valid: '유효함',

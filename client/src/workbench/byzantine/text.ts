@@ -74,7 +74,7 @@ export const evidenceText = defineText('evidence', {
   place: (kind: string, a: number, b: number) =>
     Object.hasOwn(places, kind) ? places[kind as ClaimSlotKind](a, b) : kind,
   statement: (which: number) => `Message ${which}`,
-  passedOn: (name: string) => `received from ${name}`,
+  copyOf: (name: string) => `${name}’s copy`,
   receivedBy: (name: string) => `${name} received`,
   signature: 'signature',
   valid: 'valid',

@@ -8,6 +8,7 @@ import { describeProblem } from '../../protocols/custom/problem.js';
 import type { ExplainedSentence } from '../../protocols/protocol-view.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { joinSentences, markUpNodeName } from '../../ui/text/sentence.js';
+import { listAnnouncements } from '../announcements.js';
 import { getPicture } from '../picture/use-picture.js';
 import { getDisplayedRun, getRunProtocol, getRunProtocolText } from '../run-protocol.js';
 import type { Stores } from '../stores/index.js';
@@ -59,9 +60,15 @@ export function describeViolation(stores: Stores): ExplainedSentence | null {
     : text.crashesOnly(name);
   // Two quorums share this many replicas, and only a Byzantine one votes twice.
   const haveVotedTwice = violated.kind === 'prepared' && byzantine.length === 2 * needed - voters.length;
+  // Of several Byzantine nodes, some may have had nothing to lie about.
+  const hasLied =
+    byzantine.length === 1 &&
+    listAnnouncements(stores)
+      .map(({ strategy }) => strategy)
+      .join() === 'equivocating';
   const attack = haveVotedTwice
     ? joinSentences(text.votedTwice(byzantine, needed), limit)
-    : text.byzantine(byzantine, limit);
+    : text[hasLied ? 'lied' : 'byzantine'](byzantine, limit);
   return {
     text:
       disagreement === undefined

@@ -61,6 +61,8 @@ export const safety: typeof safetyText.value = {
       `${appendKoreanParticle(one, '은/는')} ${value}, ${appendKoreanParticle(other, '은/는')} ${otherValue}입니다.`,
     byzantine: (names, limit) =>
       `${appendKoreanParticle(names.join(', '), '이/가')} 비잔틴이었는데, ${limit}`,
+    lied: (names, limit) =>
+      `${appendKoreanParticle(names.join(', '), '이/가')} 노드마다 다른 값을 보냈는데, ${limit}`,
     votedTwice: (names, quorum) =>
       `${appendKoreanParticle(names.join(', '), '이/가')} 양쪽에 투표해 둘 다 ${quorum}표를 얻었습니다.`,
     limit: (all, tolerated) => `레플리카 ${all}개는 비잔틴 노드 ${tolerated}개만 견딥니다.`,

@@ -73,6 +73,8 @@ export const safetyText = defineText('safety', {
       `${one} has ${value}, but ${other} has ${otherValue}.`,
     byzantine: (names: readonly string[], limit: string) =>
       `${joinNames(names)} ${pluralize(names.length, 'was', 'were')} Byzantine, and ${limit}`,
+    lied: (names: readonly string[], limit: string) =>
+      `${joinNames(names)} lied by sending different values, and ${limit}`,
     votedTwice: (names: readonly string[], quorum: number) =>
       `${joinNames(names)} voted for both, so each got ${quorum} votes.`,
     limit: (all: number, tolerated: number) =>
