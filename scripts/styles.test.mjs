@@ -22,7 +22,7 @@ const findAll = (text, pattern) => [...text.matchAll(pattern)].map(([, group = '
 const getClasses = (selector) => findAll(selector, /\.([a-z][\w-]*)/g);
 
 /**
- * Returns the classes in a selector that are not modifiers. In `.disc.crashed .fill`, `crashed` is a modifier.
+ * Returns the classes in a selector that are not modifiers. In `.node.crashed .fill`, `crashed` is a modifier.
  * @param {string} selector
  */
 const getBaseClasses = (selector) =>

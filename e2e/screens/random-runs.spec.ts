@@ -48,7 +48,8 @@ async function findProblems(page: Page, nodes: number, isProjector: boolean): Pr
   // A long name or value ends in an ellipsis, in the figures and on buttons.
   const shortened = /is truncated$|clipped by button\.$/;
   // The list of outcomes scrolls, and so do the logs of more than five nodes.
-  const scrolled = nodes > 5 && !isProjector ? /clipped by (ol\.|div\.logs-picture)$/ : /clipped by ol\.$/;
+  const scrolled =
+    nodes > 5 && !isProjector ? /clipped by (ol\.outcomes|div\.logs-picture)$/ : /clipped by ol\.outcomes$/;
   return [
     ...(await findObscuredText(page)).filter(
       (problem) => !shortened.test(problem) && !scrolled.test(problem),

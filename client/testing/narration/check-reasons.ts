@@ -25,7 +25,8 @@ const quorumReasons: Claims = {
     real,
     self,
   }) => real.running.every(({ id }) => id === self),
-  '# (committed|chosen) commands? (is|are) safe on disk': ({ real, n }) => n <= real.submitted.length,
+  '# (committed|chosen) commands? (is|are) safe on disk': ({ real, n }) =>
+    n <= real.submitted.filter(({ value }) => real.committed.some((entry) => entry.value === value)).length,
   'The majority still has a quorum': ({ real }) =>
     real.running.some((node) => countSupporters(real, node) >= real.quorum),
 };
@@ -194,7 +195,9 @@ const byzantineReasons: Claims = {
       (node) => node.strategies.includes('equivocating') && (!node.isLeader || real.isStale(node)),
     ),
   'A colluding primary can break agreement on the next command': ({ real }) =>
-    real.running.some(({ isLeader, strategies }) => isLeader && strategies.includes('colluding')),
+    real.running.some(({ isLeader, strategies }) => isLeader && strategies.includes('colluding')) &&
+    real.nodes.filter(({ strategies }) => strategies.includes('colluding')).length >=
+      2 * real.quorum - real.voters.length,
   'Forged votes fail the signature check, but the forger’s own vote counts': ({ real }) =>
     real.running.some(({ strategies }) => strategies.includes('forge-votes')),
   '# of # matching votes are enough': (clause) => isQuorum(clause) && !hasNeededViewChange(clause),

@@ -215,6 +215,8 @@ const byzantineClaims: Claims = {
     a.log.some((entry) => entry?.value === value || abbreviates(value, entry?.value ?? '')),
   '@ voted for both, so each got # votes': (parts) =>
     parts.n === parts.real.quorum && areAll(parts, (node) => hasVotedTwice(parts.real, node)),
+  '@ lied by sending different values, and .*': ({ a }) =>
+    a.wasByzantine && a.strategies.every((strategy) => strategy === 'equivocating'),
   '@ (was|were) Byzantine, and .*': (parts) => areAll(parts, ({ wasByzantine }) => wasByzantine),
 };
 

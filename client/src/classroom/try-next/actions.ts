@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import { loadPreference, savePreference } from '../../preferences.js';
+import { getProtocolName } from '../../protocols/registry.js';
 import { type Action, controlRoom } from '../../workbench/actions/action.js';
 import { getCurrentGroup } from '../../workbench/stores/room.js';
 import { listSkipped, type Suggestion } from './choose-suggestion.js';
@@ -28,8 +29,12 @@ export const showSuggestions: Action = {
 
 /** Skips a suggestion for the whole table. */
 export function skipSuggestion(suggestion: Suggestion): Action {
+  const { step } = suggestion;
   return {
-    label: () => tryNextText.value.skip,
+    label: () =>
+      step.kind === 'switch'
+        ? tryNextText.value.skipProtocol(getProtocolName(step.protocol))
+        : tryNextText.value.skip,
     isAvailable: ({ room }) => getCurrentGroup(room)?.own === true,
     perform: controlRoom(({ groups }) => groups.finishExperiments(listSkipped(suggestion))),
   };

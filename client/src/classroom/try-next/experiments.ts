@@ -1,5 +1,6 @@
 import { isLeader } from '@quorate/protocols/core';
 import { findConnectedComponents, isLinkCut } from '../../api/majorities.js';
+import { findLatestSubmission } from '../../cluster/state/narration/current-state.js';
 import { isDown, isSpare, type Situation, type Voter } from './situation.js';
 import {
   aQuorum,
@@ -161,8 +162,13 @@ const lyingBackup: Plan = {
   },
   isDone: (situation) => {
     const liar = listFollowers(situation).find(equivocates);
+    if (liar === undefined) return false;
+    // A value about which a primary lied does not count, even if that liar is now a backup.
+    const lies = situation.history.events.filter(({ kind }) => kind === 'equivocation');
+    const submittedMs = findLatestSubmission(situation.history)?.seenMs ?? Number.NEGATIVE_INFINITY;
     return (
-      liar !== undefined && !hasPrimaryLied(situation) && hasCommittedSince(situation, liar.byzantineSinceMs)
+      lies.every(({ seenMs }) => seenMs < submittedMs) &&
+      hasCommittedSince(situation, Math.max(liar.byzantineSinceMs, submittedMs))
     );
   },
 };

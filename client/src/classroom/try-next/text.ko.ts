@@ -9,6 +9,7 @@ export const tryNext: typeof tryNextText.value = {
   place: (protocol, position, count) => `${protocol} ${position}/${count}`,
   options: '건너뛰기 또는 숨기기',
   skip: '이 실험 건너뛰기',
+  skipProtocol: (protocol) => `${protocol} 건너뛰기`,
   hide: '실험 제안 숨기기',
   show: '실험 제안 보기',
   allDone: { instruction: '제안할 실험은 여기까지입니다.', question: '또 무엇을 고장 낼 수 있을까요?' },

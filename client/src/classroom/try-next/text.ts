@@ -9,6 +9,7 @@ export const tryNextText = defineText('tryNext', {
   place: (protocol: string, position: number, count: number) => `${protocol}, ${position} of ${count}`,
   options: 'Skip or hide',
   skip: 'Skip this experiment',
+  skipProtocol: (protocol: string) => `Skip ${protocol}`,
   hide: 'Hide suggestions',
   show: 'Show suggestions',
   allDone: { instruction: 'That was the last suggestion.', question: 'What else can you break?' },

@@ -98,6 +98,20 @@ test('declining a protocol skips all of its experiments', async () => {
   expect((await table.awaitSuggestion())?.step).toEqual({ kind: 'chooseLab' });
 });
 
+test('a table whose primary has lied first can still do the experiment with a lying backup', async () => {
+  const table = await new SuggestedTable(4, 1).start('pbft');
+  await table.awaitSuggestion();
+  const { quorate, id } = table.getPhone(table.anyone.tab.quorate.status().leader ?? '').tab;
+  await table.room.waitFor(quorate.byzantine.add(id, 'equivocating'));
+  await table.room.waitFor(quorate.reveal(id));
+  await table.room.waitFor(quorate.broadcast('pizza'));
+  await table.awaitSuggestion();
+  expect(table.listFinished()).toContain('pbft/lyingPrimary');
+  expect(table.listFinished()).not.toContain('pbft/lyingBackup');
+  await table.followUntilDone('pbft/lyingBackup');
+  expect(table.taken.filter((step) => step.endsWith('submit'))).toHaveLength(1);
+});
+
 test('the leader is to close a tab only once a quorum would survive that', async () => {
   const table = await new SuggestedTable(4, 1).start();
   await table.followUntilDone('raft/commit');

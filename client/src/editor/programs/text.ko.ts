@@ -25,7 +25,7 @@ export const programs: typeof programsText.value = {
   request: 'JSON 형식의 요청',
   sent: '보냈습니다.',
   reply: (value) => `응답: ${value}`,
-  replied: '노드가 응답했습니다. 내용은 메시지 패널에 있습니다.',
+  replied: '노드가 응답했습니다. 내용은 이벤트 패널에 있습니다.',
   noReply: '노드가 응답하지 않았습니다.',
   crashed: '노드가 다운되었습니다.',
   badRequest: '예시와 같은 필드를 가진 JSON으로 작성하세요.',

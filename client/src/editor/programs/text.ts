@@ -25,7 +25,7 @@ export const programsText = defineText('programs', {
   request: 'Request as JSON',
   sent: 'Sent.',
   reply: (value: string) => `Reply: ${value}`,
-  replied: 'The node has replied. Its reply is in the Messages panel.',
+  replied: 'The node has replied. Its reply is in the Events panel.',
   noReply: 'The node did not reply.',
   crashed: 'The node has crashed.',
   badRequest: 'Write the request as JSON, with the same fields as an example.',

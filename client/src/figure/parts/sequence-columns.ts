@@ -1,5 +1,10 @@
 import { slowMotionTransitMs } from '@quorate/runtime';
-import type { TimedArrow, TimedEvent } from './sequence-order.js';
+import type { Arrow } from './arrow.js';
+import type { LocalEvent } from './lanes.js';
+
+/** A message with its cluster times. While it is on its way, `endMs` is the current time. */
+export type TimedArrow = Arrow & { readonly sentMs: number; readonly endMs: number };
+export type TimedEvent = LocalEvent & { readonly atMs: number };
 
 /** The messages that leave at about the same time. A column without any stands for an idle period. */
 export type Column = {

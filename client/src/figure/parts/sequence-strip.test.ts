@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { TrackedMessage } from '../../cluster/state/view-state/state.js';
 import type { Tone } from '../shapes.js';
+import type { TimedArrow } from './sequence-columns.js';
 import { arrangeColumns } from './sequence-columns.js';
-import type { TimedArrow } from './sequence-order.js';
 import { sequenceStrip } from './sequence-strip.js';
 
 /** Returns a message on each link, such as "ab", that takes one message delay. */

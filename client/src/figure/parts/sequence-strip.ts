@@ -18,6 +18,7 @@ import {
   truncate,
 } from '../shapes.js';
 import { drawDetail } from './details.js';
+import type { TimedArrow, TimedEvent } from './sequence-columns.js';
 import {
   arrangeColumns,
   type Column,
@@ -25,7 +26,6 @@ import {
   getKind,
   type PlacedArrow,
 } from './sequence-columns.js';
-import type { TimedArrow, TimedEvent } from './sequence-order.js';
 
 export type StripLane = {
   readonly id: string;

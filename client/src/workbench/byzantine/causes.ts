@@ -61,10 +61,11 @@ export function listByzantineCauses(stores: Stores, run: NarratedRun): readonly 
 
 /** Colluders follow the protocol until they are enough to break it. */
 function countMissingColluders(stores: Stores, run: NarratedRun): number {
-  const colluders = listAnnouncements(stores).filter(
-    ({ strategy, ended }) => strategy === 'colluding' && !ended,
-  );
-  return run.quorum.voters.length - run.quorum.needed + 1 - colluders.length;
+  return run.quorum.voters.length - run.quorum.needed + 1 - countColluders(stores);
+}
+
+function countColluders(stores: Stores): number {
+  return listAnnouncements(stores).filter(({ strategy, ended }) => strategy === 'colluding' && !ended).length;
 }
 
 /** Returns the silent nodes and, unless one of them is the primary, the colluding ones. */
@@ -164,12 +165,9 @@ function explainAttack(
   if (getProtocolKind(stores.cluster) !== 'log') return {};
   const { faulty, limit } = countFaults(run, nodes);
   if (isDecided) {
-    if (
-      strategy === 'colluding' &&
-      effect === '' &&
-      countMissingColluders(stores, run) <= 0 &&
-      limit !== null
-    )
+    // Two quorums must overlap only in colluders.
+    const canBreak = countColluders(stores) >= 2 * needed - voters.length;
+    if (strategy === 'colluding' && effect === '' && canBreak && limit !== null)
       return { why: joinSentences(limit, text.mayBreak) };
     const { awaitedLeader } = progress;
     if (limit !== null && toleratesByzantine(stores.cluster))

@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import { FigureView } from '../../figure/FigureView.js';
 import type { Figure } from '../../figure/figure.js';
-import type { TimedEvent } from '../../figure/parts/sequence-order.js';
+import type { TimedEvent } from '../../figure/parts/sequence-columns.js';
 import { measureSequenceStrip, sequenceStrip } from '../../figure/parts/sequence-strip.js';
 import { fontSize } from '../../figure/shapes.js';
 import { formatSideHeight, sideFigureWidth } from '../picture/LogsPicture.js';

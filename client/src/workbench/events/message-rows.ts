@@ -1,7 +1,7 @@
 import { getOwn } from '@quorate/protocols/core';
 import type { TrackedMessage, ViewState } from '../../cluster/state/view-state/state.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
-import type { TimedArrow, TimedEvent } from '../../figure/parts/sequence-order.js';
+import type { TimedArrow, TimedEvent } from '../../figure/parts/sequence-columns.js';
 import { figureText } from '../../figure/text.js';
 import type { ProtocolText } from '../../protocols/protocol-text.js';
 import { messagesText } from '../text.js';

@@ -50,7 +50,7 @@ export function SoFar() {
         {text.title}
         {lines.length > 0 && <small> · {text.hint}</small>}
       </h2>
-      {lines.length === 0 ? <p class="muted">{text.empty}</p> : <ol>{lines}</ol>}
+      {lines.length === 0 ? <p class="muted">{text.empty}</p> : <ol class="outcomes">{lines}</ol>}
     </section>
   );
 }

@@ -9,7 +9,7 @@ export const recordings: typeof recordingsText.value = {
   replaying: '실행을 재생하는 중…',
   violated: (rule) => `“${rule}” 불변식이 깨졌습니다`,
   showViolation: '그 시점 보기',
-  replayViolation: '천천히 다시 보기',
+  replayViolation: '위반 장면 다시 보기',
   whole: '특정 시점이 아니라 실행 전체에 대한 결과입니다.',
   unreported: '모든 단계를 보는 시뮬레이터만 감지할 수 있습니다. 노드의 보고로는 모든 불변식이 유지됩니다.',
   toPlayground: '자유 실험',

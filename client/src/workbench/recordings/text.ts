@@ -12,7 +12,7 @@ export const recordingsText = defineText('recordings', {
   replaying: 'Replaying the run…',
   violated: (rule: string) => `The invariant “${rule}” is violated`,
   showViolation: 'Jump to it',
-  replayViolation: 'Replay slowly',
+  replayViolation: 'Replay the violation',
   whole: 'This concerns the whole run, not a single event.',
   unreported:
     'Only the simulator, which sees every step, can detect this. In the nodes’ own reports, all invariants hold.',

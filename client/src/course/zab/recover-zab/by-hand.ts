@@ -1,4 +1,5 @@
 import { getEpochAtIndex, type NodeId, type Observation } from '@quorate/protocols/core';
+import { formatZxid } from '@quorate/protocols/zab';
 import type { Decision, NameOf } from '../../../activities/lab/by-hand/script.js';
 import { createRoundByHand } from '../../../activities/lab/by-hand/scripted-round.js';
 import {
@@ -135,7 +136,9 @@ export const discoveryByHand = defineRound({
         role: { n1: roles.prospective, n4: roles.old }[node] ?? roles.follower,
         status: text.value.promised(promised),
         log: [pizza, tea].map((value, i) =>
-          i < lastIndex ? createValueCell(value, i < commitIndex, `${oldEpoch}:${i + 1}`) : {},
+          i < lastIndex
+            ? createValueCell(value, i < commitIndex, formatZxid({ epoch: oldEpoch, counter: i + 1 }))
+            : {},
         ),
       };
     },

@@ -79,16 +79,21 @@ function listMemberChanges(
   { state, nameOf }: DrawnRun,
   index: Index,
 ): readonly string[] {
-  const findMembers = (at: Index) =>
-    [...state.nodes.values()].flatMap(
-      ({ entries }) => entries?.get(`${at}/${findEntryEpoch(observation, at)}`)?.members ?? [],
-    );
-  const [own] = findMembers(index);
+  const findMembers = (at: Index) => {
+    const key = `${at}/${findEntryEpoch(observation, at)}`;
+    for (const { entries } of state.nodes.values()) {
+      const members = entries?.get(key)?.members;
+      if (members !== undefined) return members;
+    }
+    return undefined;
+  };
+  const own = findMembers(index);
   if (own === undefined) return [];
   // The entry that completes a change no longer lists the old voters, but the configuration before it does.
-  const [{ current } = own] = Array.from({ length: maxLookBack }, (_, back) =>
-    findMembers(index - 1 - back),
-  ).flat();
+  let earlier: typeof own | undefined;
+  for (let at = index - 1; earlier === undefined && at >= Math.max(1, index - maxLookBack); at -= 1)
+    earlier = findMembers(at);
+  const { current } = earlier ?? own;
   return [
     ...own.next.filter((node) => !current.includes(node)).map((node) => `+ ${nameOf(node)}`),
     ...current.filter((node) => !own.next.includes(node)).map((node) => `− ${nameOf(node)}`),
@@ -102,7 +107,7 @@ export function getEntryLog(
   formatId: (epoch: Epoch, index: Index) => string,
 ): LogSource {
   const { id: node, observation, overwritten } = reported;
-  const getCell = (index: Index): LogCell => {
+  const createCell = (index: Index): LogCell => {
     const epoch = findEntryEpoch(observation, index);
     const lost = overwritten?.has(index) ? findContent(run, node, index, overwritten.get(index)) : undefined;
     if (epoch === undefined && index >= observation.firstIndex) return { overwritten: lost?.text };
@@ -130,6 +135,13 @@ export function getEntryLog(
         }),
       overwritten: lost?.text === command ? undefined : lost?.text,
     };
+  };
+  // A layout reads each cell several times.
+  const cells = new Map<Index, LogCell>();
+  const getCell = (index: Index): LogCell => {
+    const cell = cells.get(index) ?? createCell(index);
+    cells.set(index, cell);
+    return cell;
   };
   return { length: Math.max(getLogLength(observation), ...(overwritten?.keys() ?? [])), getCell };
 }
