@@ -130,7 +130,7 @@ test('when two of four PBFT replicas collude, each correct tab shows the safety 
   const { page } = getItemOrThrow(correct, 0);
   const safety = await page.evaluate(() => window.quorate.safety());
   expect([...(safety?.excluded ?? [])].sort()).toEqual([...byzantineNodes].sort());
-  await openPanel(page, 'So far');
+  await openPanel(page, 'Messages');
   // The violation is visible while another panel is selected.
   await expect(page.getByRole('heading', { name: 'Agreement violated' })).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: 'Details' }).click();

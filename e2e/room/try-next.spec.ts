@@ -31,7 +31,7 @@ async function closeLeader(page: Page, url: string): Promise<void> {
   await follow(page, 'Submit “pizza”.');
   const [tab] = await Promise.all([
     page.context().waitForEvent('page', patiently),
-    follow(page, 'Open a leader in its own tab'),
+    follow(page, 'a real tab of its own'),
   ]);
   await expect(getCard(tab)).toContainText('You lead, so close this tab.', patiently);
   await expect(getNarration(tab)).toContainText(/transfer|handed/, patiently);
@@ -81,8 +81,6 @@ test('the suggestions alone lead from Start a cluster to two colluding replicas 
   await follow(page, /stop lying|follow the protocol/);
   await follow(page, /Make .* lie\./);
   await follow(page, 'Submit “tea”.');
-  await follow(page, 'start over');
-  await follow(page, 'First, submit “pizza”.');
   await follow(page, /Make (?!your)\w+( and \w+)? collude\./);
   await follow(page, 'Make your node collude.');
   await follow(page, 'Submit “soup”.');

@@ -294,7 +294,7 @@ test('no panel moves or covers the action bar, and the selected panel survives a
   await expect(page.getByText('8 invariants hold')).toBeVisible();
   await page.evaluate(() => window.quorate.pause());
   const before = await places();
-  for (const label of ['So far', 'Events', 'Store', 'Safety']) {
+  for (const label of ['Messages', 'Events', 'Store', 'Safety']) {
     await openPanel(page, label);
     await input.click({ trial: true });
     expect(await places(), label).toEqual(before);

@@ -10,7 +10,7 @@ import { Headline } from './headline/Headline.js';
 import { SoFarButton } from './history/SoFar.js';
 import { Timeline } from './history/Timeline.js';
 import { Inspector } from './inspector/Inspector.js';
-import { PanelTabs, SideColumn } from './panels/Panels.js';
+import { SideColumn } from './panels/Panels.js';
 import { NodesPicture } from './picture/ClusterPicture.js';
 import { LogsPicture } from './picture/LogsPicture.js';
 import { StartingMembers } from './picture/use-picture.js';
@@ -56,10 +56,7 @@ export function ClusterView({ sentence, actions = <ActionBar />, onSelect }: Pro
       {(isLarge || viewStore.isFinished) && <Timeline />}
       {isLarge ? <SideColumn>{suggestion}</SideColumn> : suggestion}
       {!isLarge && selection.inspected.value !== null && <Inspector />}
-      <footer>
-        {actions}
-        {isLarge && <PanelTabs />}
-      </footer>
+      <footer>{actions}</footer>
       <SubjectMenu />
     </main>
   );

@@ -127,7 +127,7 @@ const leaderClaims: Claims = {
           .slice(-2)
           .some(({ role }) => role === 'view-change'),
       ).length,
-  '@ started a view change alone, and can’t vote until the primary changes': (parts) =>
+  '@ timed out alone, and can’t vote until the others also replace the primary': (parts) =>
     haveRole(parts, 'view-change') &&
     parts.real.running.filter(({ leader }) => leader !== null).length >= parts.real.quorum,
 };
@@ -209,7 +209,7 @@ const byzantineClaims: Claims = {
     real.running.filter(({ strategies }) => strategies.length === 0).length < real.quorum,
   'Signatures prove that .* Byzantine|.* reportedly sent conflicting messages': ({ real }) =>
     real.nodes.some(({ wasByzantine }) => wasByzantine),
-  'Agreement violated.*|Two logs disagree|One ballot has two values|.* differs from .*|.* different .* than @|@ both have entry .*':
+  'Agreement (violated|is already broken).*|Two logs disagree|One ballot has two values|.* differs from .*|.* different .* than @|@ both have entry .*':
     ({ real }) => real.hasDiverged,
   '@ has (V|an empty no-op)': ({ a, values: [value = 'no-op'] }) =>
     a.log.some((entry) => entry?.value === value || abbreviates(value, entry?.value ?? '')),

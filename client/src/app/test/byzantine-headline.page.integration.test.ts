@@ -78,6 +78,7 @@ test('says what collusion still needs, and keeps the violation on each screen un
   await pass(6_000);
   dismissViolation(other.stores);
   expect(other.read()).not.toContain('violated');
+  await other.shows(/Agreement is already broken in this run/);
   expect(student.read()).toContain('violated');
 });
 

@@ -94,7 +94,7 @@ test('reports a PBFT replica that has started a view change alone', async () => 
   const { sim, quorate, phones, student, other } = await openPhones('pbft', 1);
   await sim.waitFor(quorate.faults.set(isolate(student.id, phones)));
   student.stores.commands.sendMessage('tea');
-  await other.shows(/started a view change alone/, 10_000);
+  await other.shows(/timed out alone/, 10_000);
 });
 
 test('calls a closed tab crashed, but one that vanishes not responding', async () => {

@@ -57,11 +57,17 @@ export function describeAnswer({ previous }: Attempts): string | null {
   if (question === 'invite' || question === 'lab' || question === 'recover') return null;
   if (question === 'commit') return majority(outcome.quorum, outcome.voters.length);
   const committed = outcome.isViolated ? [] : [...outcome.history.committed.values()];
-  const latest = committed.at(-1);
-  if (question === 'loseLeader' && latest) return keptValue(quoteUserText(latest.text));
+  // A value that was committed by the new leader did not have to survive the crash.
+  const kept = committed.filter(({ seenMs }) => seenMs < findElectionMs(outcome)).at(-1);
+  if (question === 'loseLeader' && kept) return keptValue(quoteUserText(kept.text));
   // A new leader may have overwritten the value that was waiting.
   const waiting = [...start.history.uncommitted.values()];
   const saved = committed.findLast((entry) => waiting.some((each) => isSameRequest(each, entry)));
   if (question === 'regainQuorum' && saved) return committedValue(quoteUserText(saved.text));
   return answers[question];
+}
+
+/** Returns when this page saw the latest election, which followed the leader's crash. */
+function findElectionMs({ history }: Situation): number {
+  return history.events.findLast(({ kind }) => kind === 'elected')?.seenMs ?? Number.POSITIVE_INFINITY;
 }

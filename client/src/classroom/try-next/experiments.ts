@@ -197,7 +197,7 @@ const collusion: Plan = {
   needs: [
     workingLinks,
     everyone,
-    noFormerLiarsExcept((voter, now) => colludes(voter) && listColluders(now).includes(voter)),
+    noFormerLiarsExcept((voter, now) => listColluders(now).includes(voter)),
     oneView,
     anEarlierValue,
   ],
@@ -426,7 +426,9 @@ function listColluders(situation: Situation): readonly Voter[] {
   const { leader, voters, quorum } = situation;
   // Two quorums must overlap only in colluders, who also follow the protocol until they can block a quorum.
   const count = Math.max(2 * quorum - voters.length, voters.length - quorum + 1);
-  const backups = listFollowers(situation).toSorted((a, b) => Number(colludes(b)) - Number(colludes(a)));
+  // With the earlier liars as colluders, the table need not start over.
+  const rank = (voter: Voter): number => Number(colludes(voter)) + Number(voter.hasLied);
+  const backups = listFollowers(situation).toSorted((a, b) => rank(b) - rank(a));
   return [...(leader ? [leader] : []), ...backups].slice(0, count);
 }
 

@@ -75,6 +75,8 @@ function presentStep(
     case 'wait': {
       const moving = identify(experiment) === 'raft/loseLeader' ? findMovingSpare(situation) : undefined;
       if (moving === undefined) return { instruction: steps.wait };
+      // The former leader steps down before its successor has won.
+      if (situation.leader === undefined) return { instruction: steps.takeOver(name(moving.id)) };
       return { instruction: steps.moving(name(moving.id)), question: steps.afterMoving };
     }
     case 'resume':
@@ -112,7 +114,8 @@ function presentStep(
       return presentNodeStep(stores, step.kind, step.nodes);
     case 'openTab':
       return {
-        instruction: steps.openTab,
+        instruction: steps.openTab(name(step.node)),
+        question: steps.afterOpening(name(step.node)),
         action: relabel(openSpareInTab(roster.tab(step.node)), buttons.openTab),
       };
     case 'takeOver': {

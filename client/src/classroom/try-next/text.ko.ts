@@ -81,7 +81,8 @@ export const tryNext: typeof tryNextText.value = {
       `${name === null ? '친구가' : `${name} 님이`} ${asObject(value)} 보낼 차례입니다.`,
     race: (one, other) => `${josa(`“${one}”`, '과/와')} ${asObject(other)} 동시에 제안하세요.`,
     partition: (side) => `${list(side)} 노드를 나머지와 분리하세요.`,
-    openTab: '리더를 별도 탭으로 연 뒤 그 탭을 닫으세요.',
+    openTab: (name) => `${name} 노드를 별도 탭으로 여세요.`,
+    afterOpening: (name) => `${name} 노드가 리더가 되면 그 탭을 닫아 봅니다.`,
     moving: (name) => `${name} 노드가 별도 탭으로 옮겨 가고 있습니다…`,
     afterMoving: '디스크의 상태로 재시작한 뒤 리더를 넘겨받습니다.',
     takeOver: (name) => `${name} 노드가 리더를 넘겨받고 있습니다…`,
@@ -90,7 +91,7 @@ export const tryNext: typeof tryNextText.value = {
       spare: (name) => `리더인 ${name} 노드의 탭을 닫으세요.`,
       other: (name) => `리더인 ${name} 님이 탭을 닫을 차례입니다.`,
     },
-    return: (name) => `${name} 님이 방 링크를 다시 열어야 합니다.`,
+    return: (name) => `${name} 님이 Quorate를 다시 열어야 합니다.`,
     reopen: (name) => `${name} 탭을 다시 여세요.`,
     lostSpares: (spares) => `${list(spares)} 노드도 함께 다운됐습니다.`,
     crash: {

@@ -84,7 +84,8 @@ export const tryNextText = defineText('tryNext', {
     askToSubmit: (name: string | null, value: string) => `Ask ${name ?? 'a friend'} to send “${value}”.`,
     race: (one: string, other: string) => `Propose “${one}” and “${other}” at once.`,
     partition: (side: Names) => `Cut ${summarizeNames(side)} off from the rest.`,
-    openTab: 'Open a leader in its own tab, then close it.',
+    openTab: (name: string) => `Give ${name} a real tab of its own.`,
+    afterOpening: (name: string) => `${name} will lead, and you will close that tab.`,
     moving: (name: string) => `${name} is moving to its own tab…`,
     afterMoving: 'It restarts from its disk, and is then made the leader.',
     takeOver: (name: string) => `${name} is taking over as the leader…`,
@@ -93,7 +94,7 @@ export const tryNextText = defineText('tryNext', {
       spare: (name: string) => `${name} leads, so close ${name}’s tab.`,
       other: (name: string) => `${name} leads. Ask ${name} to close the tab.`,
     },
-    return: (name: string) => `Ask ${name} to open the room’s link again.`,
+    return: (name: string) => `Ask ${name} to open Quorate again.`,
     reopen: (name: string) => `Reopen ${name}’s tab.`,
     lostSpares: (spares: Names) => `${summarizeNames(spares)} went down with it.`,
     crash: {

@@ -14,14 +14,16 @@ test('four friends get from the first command to two colluding replicas, and eac
   timeout,
 }, async () => {
   const table = await new SuggestedTable(4, 1).start();
-  const listSecondProposals = () =>
+  const listProposals = (number: number) =>
     [...table.anyone.stores.viewStore.now.value.narration.proposals.values()]
-      .flatMap(({ sequence, epoch, commands }) => (sequence === 2 && epoch === 0 ? commands[0]?.text : []))
+      .flatMap(({ sequence, epoch, commands }) =>
+        sequence === number && epoch === 0 ? commands[0]?.text : [],
+      )
       .sort();
   await table.followUntilDone('pbft/lyingPrimary');
-  expect(listSecondProposals()).toEqual(['pizza', 'tea']);
+  expect(listProposals(2)).toEqual(['pizza', 'tea']);
   await table.followUntilDone('pbft/collusion');
-  expect(listSecondProposals()).toEqual(['pizza', 'soup']);
+  expect(listProposals(3)).toEqual(['soup', 'tea']);
   expect(table.answers).toEqual([
     'A majority must store it: 3 of 4.',
     'The others still have “pizza”.',
@@ -51,8 +53,6 @@ test('four friends get from the first command to two colluding replicas, and eac
     'pbft/lyingPrimary stopLying',
     'pbft/lyingPrimary lie',
     'pbft/lyingPrimary submit',
-    'pbft/collusion startOver',
-    'pbft/collusion submit',
     'pbft/collusion collude',
     'pbft/collusion submit',
   ]);

@@ -29,7 +29,7 @@ const stripHeight = 23;
 const minTabbedWidth = 92;
 const tabMargins = { left: 4, top: 3, right: 9 };
 /** The fraction of a card's width at which a tab with a short name ends. */
-const minTabShare = 0.66;
+const minTabShare = 0.8;
 /** The distance between a card's edge and its text. */
 const cardPadding = 8;
 const rowHeight = 18;

@@ -66,11 +66,18 @@ function drawSet({ label, tone, isQuorum }: OverlapSet, box: Box, labelY: number
 
 function drawCards(actors: readonly Actor[], box: Box): readonly Shape[] {
   const width = Math.min(maxCardWidth, box.width - 2 * gap);
-  const rowCount = Math.max(1, ...actors.map((actor) => layOutPage(actor, width).rowCount));
+  const wanted = Math.max(1, ...actors.map((actor) => layOutPage(actor, width).rowCount));
+  // Too many cards for their region keep only their strips.
+  const fits = actors.length * (measureCardHeight(wanted) + gap) <= box.height + 3 * gap;
+  const rowCount = fits ? wanted : 0;
   const height = measureCardHeight(rowCount);
   const { x, y: middle } = getCentre(box);
   return actors.flatMap((actor, i) => {
     const y = middle + (i - (actors.length - 1) / 2) * (height + gap);
-    return drawCard(actor, centreBox({ x, y }, { width, height }), layOutPage(actor, width, rowCount));
+    return drawCard(
+      actor,
+      centreBox({ x, y }, { width, height }),
+      fits ? layOutPage(actor, width, rowCount) : undefined,
+    );
   });
 }

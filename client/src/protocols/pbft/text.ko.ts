@@ -145,5 +145,5 @@ export const pbft: typeof pbftText.value = {
 
 export const pbftSequences: typeof sequencesText.value = {
   loneViewChange: (who) =>
-    `${appendKoreanParticle(who === null ? '내 노드' : summarizeNames(who), '은/는')} 홀로 뷰 변경을 시작해, 프라이머리가 바뀔 때까지 투표하지 못합니다.`,
+    `${appendKoreanParticle(who === null ? '내 노드' : summarizeNames(who), '은/는')} 혼자 타임아웃되어, 다른 노드도 프라이머리를 바꿀 때까지 투표하지 못합니다.`,
 };

@@ -147,5 +147,5 @@ export const pbftText = defineText('pbft', {
 /** Text about the progress of sequence numbers, and about replicas that wait to rejoin the others. */
 export const sequencesText = defineText('pbftSequences', {
   loneViewChange: (who: readonly string[] | null) =>
-    `${who === null ? 'You' : summarizeNames(who)} started a view change alone, and can’t vote until the primary changes.`,
+    `${who === null ? 'Your node' : summarizeNames(who)} timed out alone, and can’t vote until the others also replace the primary.`,
 });

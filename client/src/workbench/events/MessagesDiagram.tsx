@@ -64,7 +64,7 @@ export function MessagesDiagram({ isSelectable = false }: { readonly isSelectabl
   const style = { '--least-height': `${min / fontSize}em`, '--roomy-height': formatSideHeight(max) };
   return (
     <section class="messages-diagram" aria-label={text.title} style={style}>
-      <h2>{actors.length > maxLanes ? text.someNodes(maxLanes, actors.length) : text.title}</h2>
+      {actors.length > maxLanes && <h2>{text.someNodes(maxLanes, actors.length)}</h2>}
       <div>{figure}</div>
     </section>
   );

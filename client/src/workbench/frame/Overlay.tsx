@@ -48,11 +48,15 @@ export function Overlay(props: { readonly actions: readonly Action[] }) {
           </Slot>
         )}
         {own !== null && (
-          <footer>
+          <>
             {/* A modal dialog covers the page's notice and makes it inert. */}
             <ActionError isInDialog />
-            <Button onClick={close}>{commonText.value.close}</Button>
-          </footer>
+            <div class="overlay-close">
+              <Button kind="quiet" label={commonText.value.close} onClick={close}>
+                ×
+              </Button>
+            </div>
+          </>
         )}
       </dialog>
       {own === null && !isErrorPage && <ActionError isInDialog={false} />}

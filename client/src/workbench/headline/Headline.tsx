@@ -26,9 +26,11 @@ export function Headline({ replacement }: { readonly replacement?: string | unde
   const isReplaced = isShowingNow(useStores()) && replacement !== undefined && !isViolation;
   const { text = '', why = '' } = isReplaced ? { text: replacement } : (headline ?? {});
   const { ref, size } = useSize<HTMLDivElement>();
+  // The link to the proof can arrive after the reason that it follows.
+  const evidence = useStores().cluster.evidence.value;
   useLayoutEffect(() => {
     if (ref.current !== null) applyFirstFit(ref.current);
-  }, [ref, size, text, why, isViolation]);
+  }, [ref, size, text, why, isViolation, evidence]);
   return (
     <section
       class={isViolation ? 'headline violated' : 'headline'}
@@ -64,7 +66,7 @@ function ViolationButtons() {
   if (navigation.isProjector) return null;
   const showDetails = (): void => {
     selection.inspect(null);
-    navigation.showPanel('safety');
+    navigation.panel.value = 'safety';
     if (!isLarge) navigation.overlay.value = 'panels';
   };
   return (

@@ -11,6 +11,8 @@ import { joinSentences } from '../../ui/text/sentence.js';
 import { features, type HeadlineText } from '../feature.js';
 import { getDisplayedRun, getRunProtocol } from '../run-protocol.js';
 import { describeViolation } from '../safety/describe-violation.js';
+import { findAgreementViolation } from '../safety/displayed-safety.js';
+import { safetyText } from '../safety/text.js';
 import { type Stores, useStores } from '../stores/index.js';
 import { listFaultCauses } from './causes.js';
 import { describeOwnCommand, findOwnCommand, findWaitingCommand } from './own-command.js';
@@ -57,6 +59,9 @@ export function chooseHeadline(stores: Stores): HeadlineText | null {
   const state = { ...run.state, narration: { ...narration, nodeTable, cut } };
   const sentence =
     awaited.length === 0 && nodeTable.size > 0 ? narrateEpisode(stores, { ...run, state }) : null;
+  // After a dismissed violation, a reason such as "a quorum has it" would sound like a success.
+  if (sentence !== null && findAgreementViolation(stores) !== null)
+    return { text: sentence.text, why: safetyText.value.violation.lasts };
   return sentence ?? (isLive && connection !== null ? describeWaiting(run, awaited) : null);
 }
 

@@ -87,7 +87,7 @@ function getKey({ atMs, text }: Outcome): string {
 export function SoFarButton() {
   const { navigation } = useStores();
   const open = (): void => {
-    navigation.showPanel('history');
+    navigation.panel.value = 'history';
     navigation.overlay.value = 'panels';
   };
   return (

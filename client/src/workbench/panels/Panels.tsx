@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useContext } from 'preact/hooks';
+import { useContext, useEffect, useRef } from 'preact/hooks';
 import { Tabs } from '../../ui/Tabs.js';
 import { EventsPanel } from '../events/EventsPanel.js';
 import { MessagesDiagram } from '../events/MessagesDiagram.js';
@@ -10,7 +10,7 @@ import { LogsPicture } from '../picture/LogsPicture.js';
 import { StartingMembers } from '../picture/use-picture.js';
 import { InvariantsPanel, InvariantsStatus } from '../safety/InvariantsPanel.js';
 import { useStores } from '../stores/index.js';
-import { panelsText, pictureText } from '../text.js';
+import { messagesText, panelsText, pictureText } from '../text.js';
 import './panels.css';
 import { Button } from '../../ui/Button.js';
 import { useIsLarge } from '../../ui/hooks/media-queries.js';
@@ -70,19 +70,27 @@ function HistoryPanel() {
 const panelNames = ['history', 'events', 'store', 'safety'] as const;
 const contents = { history: HistoryPanel, events: EventsPanel, store: StorePanel, safety: InvariantsPanel };
 
-/** Returns the panel with this name, or the first. The name may come from storage or from another tab. */
+/** Returns the panel with this name, or the first. The name may come from another tab. */
 function findPanel(name: string | null | undefined) {
   return panelNames.find((each) => each === name) ?? 'history';
 }
 
 /** The column beside the nodes: its children, the logs, and the selected panel or the inspector. */
 export function SideColumn({ children }: { readonly children: ComponentChildren }) {
-  const { navigation, selection } = useStores();
+  const { cluster, navigation, selection } = useStores();
+  const { run } = cluster.status.value;
+  const shownRun = useRef(run);
+  // The details of one run's violation must not hide the messages of the next.
+  useEffect(() => {
+    if (shownRun.current !== run && navigation.panel.peek() === 'safety') navigation.panel.value = null;
+    shownRun.current = run;
+  }, [run]);
   return (
     <div class="panels side-column">
       {children}
       <h2>{pictureText.value.logs}</h2>
       <LogsPicture />
+      <PanelTabs />
       {selection.inspected.value === null ? <PanelContent name={navigation.panel.value} /> : <Inspector />}
     </div>
   );
@@ -98,13 +106,13 @@ export function Panels() {
   );
 }
 
-export function PanelTabs() {
+function PanelTabs() {
   const { navigation, selection } = useStores();
   const text = panelsText.value;
-  const names = { ...text.names, history: historyText.value.title };
+  const names = { ...text.names, history: (useIsLarge() ? messagesText : historyText).value.title };
   const show = (name: string): void => {
     selection.inspect(null);
-    navigation.showPanel(name);
+    navigation.panel.value = name;
   };
   return (
     <div class="panel-tabs">

@@ -239,7 +239,7 @@ function jump(stores: Stores, event: TraceViolation['sides'][number]['event'], d
   if (run === null) return;
   const atMs = localToClusterTime(clock, eventToLocalTime(clock, event.node, event.wallMs));
   timeline.jumpedTo.value = { run, node: event.node, atMs, description };
-  navigation.showPanel('events');
+  navigation.panel.value = 'events';
   viewStore.requestRedraw();
 }
 

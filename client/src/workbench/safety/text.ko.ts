@@ -7,7 +7,7 @@ const listCommands = (commands: readonly string[]): string =>
 
 export const safety: typeof safetyText.value = {
   title: '안전성',
-  paperInvariants: (figure) => `논문의 그림 ${figure}`,
+  paperInvariants: (figure) => `Raft 논문의 그림 ${figure}`,
   otherInvariants: '그 밖의 검사',
   unsafeInShort: '안전 규칙 꺼짐',
   unsafe: (rules) => `안전하지 않은 실행입니다. 꺼진 규칙: ${rules.join(', ')}.`,
@@ -57,6 +57,7 @@ export const safety: typeof safetyText.value = {
   },
   violation: {
     title: (index) => `${index === null ? '' : `${formatNumber(index)}번에서 `}일치성 위반.`,
+    lasts: '이번 실행은 이미 일치성이 깨져 아무것도 보장되지 않습니다.',
     conflict: (one, value, other, otherValue) =>
       `${appendKoreanParticle(one, '은/는')} ${value}, ${appendKoreanParticle(other, '은/는')} ${otherValue}입니다.`,
     byzantine: (names, limit) =>

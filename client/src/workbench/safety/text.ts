@@ -43,7 +43,7 @@ const violations: { readonly [code: string]: string } = {
 /** Text for the safety panel, which shows whether each invariant holds. */
 export const safetyText = defineText('safety', {
   title: 'Safety',
-  paperInvariants: (figure: number) => `Figure ${figure} of the paper`,
+  paperInvariants: (figure: number) => `Figure ${figure} of the Raft paper`,
   otherInvariants: 'Other checks',
   unsafeInShort: 'Unsafe: rule off',
   unsafe: (rules: readonly string[]) => `This run is unsafe. Switched off: ${joinNames(rules)}.`,
@@ -69,6 +69,7 @@ export const safetyText = defineText('safety', {
   violation: {
     title: (index: number | null) =>
       `Agreement violated${index === null ? '' : ` at entry ${formatNumber(index)}`}.`,
+    lasts: 'Agreement is already broken in this run, so nothing is guaranteed.',
     conflict: (one: string, value: string, other: string, otherValue: string) =>
       `${one} has ${value}, but ${other} has ${otherValue}.`,
     byzantine: (names: readonly string[], limit: string) =>

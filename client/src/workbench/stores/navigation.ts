@@ -1,6 +1,5 @@
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { type Cluster, isRunActive } from '../../cluster/cluster.js';
-import { loadPreference, savePreference } from '../../preferences.js';
 import type { RoomSignals } from '../../room/index.js';
 import { getCurrentGroup, isSpectator } from './room.js';
 
@@ -16,7 +15,6 @@ export type GroupPage =
   | { readonly name: 'visit' | 'group' | 'results' | 'answer'; readonly number: number }
   | { readonly name: 'picture'; readonly number: number; readonly picture: string };
 
-const panelKey = 'quorate.panel';
 /** Matches the screen's name in the URL hash. The playground appends its own state after a `~`. */
 const screenInHash = /^[^~]*/;
 
@@ -32,7 +30,7 @@ export class NavigationStore {
   /** The name of the open dialog, or null. */
   readonly overlay: Signal<string | null> = signal(null);
   /** The name of the panel that the user chose to show beside the cluster diagram, or null for the default. */
-  readonly panel: Signal<string | null> = signal(loadPreference(panelKey));
+  readonly panel: Signal<string | null> = signal(null);
   /** Whether the user has switched this tab to the projector view. */
   readonly isProjectorMode: Signal<boolean> = signal(false);
   readonly view: ReadonlySignal<ViewName>;
@@ -60,12 +58,6 @@ export class NavigationStore {
       '',
       location.hash.replace(screenInHash, view ? `#${view}` : '') || location.search,
     );
-  }
-
-  /** Selects the panel beside the cluster diagram, and persists the choice. */
-  showPanel(panel: string): void {
-    this.panel.value = panel;
-    savePreference(panelKey, panel);
   }
 
   /** Opens a dialog, or closes it if it is already open. */

@@ -42,6 +42,9 @@ export function LessonLayout({ step, isPlaying = false, heading, scene, children
     find('.step-scroller')?.scrollTo({ top: 0 });
   }, [step]);
   useLayoutEffect(() => {
+    // A page that is only slightly too long would stop scrolling with half of its top bar in view.
+    main.current?.removeAttribute('data-scrolls');
+    main.current?.toggleAttribute('data-scrolls', document.documentElement.scrollHeight > innerHeight);
     // An open definition has scrolled itself into view.
     if (isPlaying || !find('.glossary-definition')) scrollTo({ top: chooseScrollTop(isPlaying), behavior });
   }, [step, isPlaying, content.size]);

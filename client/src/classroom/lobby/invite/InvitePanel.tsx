@@ -125,6 +125,7 @@ export function RoomCodeDialog() {
   if (founder !== null) return <FounderNameForm node={founder} onNamed={() => setFounder(null)} />;
   return (
     <div class="code-overlay">
+      <h2>{text.scan}</h2>
       <QrCode text={invite.link} />
       <div>
         <p class="muted">{text.orOpen}</p>
@@ -180,9 +181,7 @@ function FounderNameForm({ node, onNamed }: { readonly node: string; readonly on
     <form class="join-form" noValidate onSubmit={submit}>
       <h2>{text.askName}</h2>
       <NameField field={field} name={name} setName={setName} />
-      <div class="buttons">
-        <Button kind="main">{text.showInvitation}</Button>
-      </div>
+      <Button kind="main">{text.showInvitation}</Button>
     </form>
   );
 }

@@ -3,7 +3,7 @@ import { type ManualPhase, manualPhases } from '@quorate/runtime/faults';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { usePeriodicRerender } from '../../../ui/hooks/timers.js';
-import { getValueColour } from '../../../ui/theme.js';
+import { getValueColour, getValueFill } from '../../../ui/theme.js';
 import { useCluster, useRoster } from '../../stores/index.js';
 import { manualText, phaseNames } from '../text.js';
 import { findRequest, listSenders, type RequestIndex, type SlotHistory } from './slot-messages.js';
@@ -109,11 +109,13 @@ function MessageRows(props: {
 }
 
 function RequestCell({ request }: { readonly request: RequestIndex | null }) {
+  const tint = getValueTone(request === 0 ? 'pizza' : 'tea');
+  const { fill, text } = getValueFill(tint);
   return (
     <td>
       <span
         class={`slot-request ${request === null ? '' : 'valued'}`}
-        style={{ '--request-colour': getValueColour(getValueTone(request === 0 ? 'pizza' : 'tea')) }}
+        style={{ '--request-colour': getValueColour(tint), '--request-fill': fill, '--on-request': text }}
       >
         {formatRequest(request)}
       </span>
