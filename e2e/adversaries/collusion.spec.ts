@@ -20,7 +20,7 @@ const phone = { width: 390, height: 664 };
 async function expectReadableEvidence(page: Page): Promise<void> {
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText(/signed two conflicting (PRE-)?PREPAREs/);
-  await expect(dialog.getByRole('row', { name: /^request/ })).toContainText('an empty no-op');
+  await expect(dialog.getByRole('row', { name: /^request/ })).toContainText(/(?=.*“tea”).*“pizza”/);
   const cells = await dialog.locator('tr.differs td').all();
   expect(cells).toHaveLength(2);
   for (const cell of cells) {

@@ -178,7 +178,7 @@ test('all five Paxos acceptors are visible with the chosen value on a small lapt
 test('a client sees itself in the picture, beside the voters @full', async ({ page }) => {
   await open(page, 'tabs=6&voters=5&host=0&tab=5&slow=5&commands=0');
   await expect(getNodeRows(page)).toHaveCount(5);
-  await expect(page.locator('.nodes-picture svg').getByText('client', { exact: true })).toBeVisible();
+  await expect(page.locator('.nodes-picture svg').getByText(/^(Your )?client$/)).toBeVisible();
 });
 
 test('a phone shows the first entry of each branch of a forked log @full', async ({ page }) => {

@@ -75,11 +75,12 @@ test('a learner clicks who crashes, scrubs the trial, and plays on with the node
 
   await page.getByRole('button', { name: 'Next' }).click();
   await expect(page.locator('.nodes-picture')).toContainText('leader, term 1');
-  expect(await listPlaces()).toEqual(places.map((x) => expect.closeTo(x, -1)));
+  // The cards become wider, which moves their centres by less than 50 px.
+  expect(await listPlaces()).toEqual(places.map((x) => expect.closeTo(x, -2)));
   await getNode('Ada').click();
   await page
+    .getByRole('dialog', { name: 'Ada' })
     .getByRole('button', { name: /^Crash/ })
-    .first()
     .click();
   await expect(page.locator('.nodes-picture')).toContainText('crashed');
   await page.getByRole('button', { name: 'Back' }).click();

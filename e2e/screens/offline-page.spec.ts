@@ -224,7 +224,9 @@ test('the table of contents marks a finished quiz as completed @full', async ({ 
 test('a link to an unknown lesson shows a notice above the table of contents @full', async ({ page }) => {
   await page.goto(`${file}?lesson=no-such-lesson`);
   await expect(page.getByRole('alert')).toContainText('no lesson or lab called “no-such-lesson”');
+  await page.getByRole('banner').getByLabel('Menu').click();
   await page.getByRole('link', { name: 'Playground', exact: true }).click();
+  await page.waitForURL(/tabs=/);
   await page.getByRole('banner').getByLabel('Menu').click();
   await page.getByRole('link', { name: 'All lessons' }).click();
   await page.getByRole('link', { name: /^Start: / }).click();

@@ -45,8 +45,8 @@ function findUnreachableControls(): readonly string[] {
 async function findProblems(page: Page, nodes: number, isProjector: boolean): Promise<readonly string[]> {
   // Figures are laid out in the frame after a change of size.
   await waitForRender(page);
-  // A long name or value ends in an ellipsis, in the figures and on buttons.
-  const shortened = /is truncated$|clipped by button\.$/;
+  // A long name or value ends in an ellipsis, in the figures, on buttons and in a headline that would not fit.
+  const shortened = /is truncated$|clipped by (button|strong)\.$/;
   // The list of outcomes scrolls, and so do the logs of more than five nodes.
   const scrolled =
     nodes > 5 && !isProjector ? /clipped by (ol\.outcomes|div\.logs-picture)$/ : /clipped by ol\.outcomes$/;

@@ -60,7 +60,7 @@ function watchFor(page: Page, words: readonly string[]): Promise<JSHandle<Set<st
 /** Shows every panel, in the cluster view and in the projector view. Calls `onProjector` for the latter. */
 async function visitAllPanels(page: Page, onProjector?: () => Promise<void>): Promise<void> {
   for (const name of ['history', 'events', 'store', 'safety']) {
-    await openPanel(page, name === 'history' ? 'Messages' : name);
+    await openPanel(page, name === 'history' ? /Messages|So far/ : name);
     await waitForRender(page);
     await page.keyboard.press('Escape');
     await waitForRender(page);

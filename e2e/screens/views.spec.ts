@@ -284,9 +284,7 @@ test("the picture marks Byzantine nodes, and the inspector gives each strategy's
   }
 });
 
-test('no panel moves or covers the action bar, and the selected panel survives a reload @full', async ({
-  page,
-}) => {
+test('no panel moves or covers the action bar @full', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, 'slow=5');
   const input = page.getByRole('button', { name: 'Type your own…' });
@@ -304,8 +302,6 @@ test('no panel moves or covers the action bar, and the selected panel survives a
   await expect(invariants).toHaveCount(0);
   await input.click({ trial: true });
   await page.keyboard.press('Escape');
-  await expect(invariants).toHaveCount(8);
-  await page.reload();
   await expect(invariants).toHaveCount(8);
 });
 

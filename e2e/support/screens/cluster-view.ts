@@ -26,7 +26,7 @@ export function getPanelTabs(page: Page): Locator {
 }
 
 /** Shows a panel of the cluster screen. It closes the inspector and, on a phone, opens the panels' dialog. */
-export async function openPanel(page: Page, name: string): Promise<void> {
+export async function openPanel(page: Page, name: string | RegExp): Promise<void> {
   await showCluster(page);
   const inspector = page.getByRole('complementary');
   if (await inspector.isVisible())

@@ -12,7 +12,7 @@ import { describeElection } from './figure-parts.js';
 import { electionTimeout } from './set-up.js';
 
 /** Draws three nodes with the time left on their election timers, and the leader's heartbeats. */
-export function drawTimers(run: TracedRun): Panel {
+export function drawTimers(run: TracedRun, topX?: number): Panel {
   const text = raftFigureText.value.election;
   const heartbeats = run
     .messages('AppendEntries')
@@ -22,7 +22,7 @@ export function drawTimers(run: TracedRun): Panel {
     ...message,
     label: text.heartbeat,
   }));
-  return drawTriangle(run, arrows, (node) => {
+  return drawTriangle(run, arrows, topX, (node) => {
     const leftMs = getTimeLeftMs(run, node);
     return leftMs === undefined
       ? []
@@ -30,17 +30,20 @@ export function drawTimers(run: TracedRun): Panel {
   });
 }
 
-/** Draws the latest election among three nodes. Until a term after `afterTerm` begins, it draws their timers. */
-export function drawVotes(run: TracedRun, afterTerm: number): Panel {
+/**
+ * Draws the latest election among three nodes. Until a term after `afterTerm` begins, it draws their timers.
+ * `topX` moves the top node sideways, to leave space for a title.
+ */
+export function drawVotes(run: TracedRun, afterTerm: number, topX?: number): Panel {
   const text = raftFigureText.value.election;
   const term = getLatestTerm(run);
-  if (term <= afterTerm) return drawTimers(run);
+  if (term <= afterTerm) return drawTimers(run, topX);
   const candidates = run.voters.filter((node) => findVote(run, node, term) === node);
   // Rivals exchange four messages on one link, so each response replaces its request.
   const arrows = candidates.flatMap((node) =>
     describeElection(run, node).slice(candidates.length > 1 ? -1 : 0),
   );
-  return drawTriangle(run, arrows, (node) => {
+  return drawTriangle(run, arrows, topX, (node) => {
     const vote = findVote(run, node, term);
     if (vote === undefined) return [];
     if (vote !== node) return [{ text: text.votedFor(run.nameOf(vote)) }];
@@ -84,6 +87,7 @@ function getTimeLeftMs({ view, nowMs }: TracedRun, node: NodeId): number | undef
 function drawTriangle(
   run: TracedRun,
   arrows: readonly Arrow[],
+  topX: number | undefined,
   listDetails: (node: NodeId) => readonly Detail[],
 ): Panel {
   const text = raftFigureText.value;
@@ -102,7 +106,7 @@ function drawTriangle(
   };
   const [top = '', left = '', right = ''] = run.voters;
   const actors = [
-    { ...describe(top), ...triangle.top, x: 0.56 },
+    { ...describe(top), ...triangle.top, x: topX ?? triangle.top.x },
     { ...describe(left), x: 0.15, y: 0.9 },
     { ...describe(right), x: 0.85, y: 0.9 },
   ];

@@ -1,5 +1,4 @@
 import type { NodeId } from '@quorate/protocols/core';
-import { slowMotionTransitMs } from '@quorate/runtime';
 import { getProtocolKind, toleratesByzantine } from '../../cluster/cluster.js';
 import { findLatestSubmission } from '../../cluster/state/narration/current-state.js';
 import type { AcceptedProposals } from '../../cluster/state/narration/proposals.js';
@@ -227,14 +226,16 @@ function isLeading({ state }: NarratedRun, node: NodeId): boolean {
 
 /** Maximum number of messages to compare. Later ones are retransmissions. */
 const maxCompared = 32;
+/** Real time within which a report usually arrives, in ms. At the default speed, a message takes twice as long. */
+const reportDelayMs = 300;
 
 /** Says which conflicting values a node has sent to whom since the latest submission. Returns null if it has sent none. */
 function describeConflictingMessages(run: NarratedRun, node: NodeId): string | null {
   const { narration, clock, completed, flights } = run.state;
   const submission = findLatestSubmission(narration);
   if (submission === undefined) return null;
-  // A node may send a value just before it reports the submission.
-  const sinceMs = localToClusterTime(clock, submission.seenMs) - slowMotionTransitMs / 2;
+  // A node may send a value before this page receives its report of the submission.
+  const sinceMs = localToClusterTime(clock, submission.seenMs - reportDelayMs);
   const sent = [...completed, ...flights.values()]
     .filter(({ from, sentMs }) => from === node && sentMs >= sinceMs)
     .sort((a, b) => a.sentMs - b.sentMs || a.to.localeCompare(b.to))

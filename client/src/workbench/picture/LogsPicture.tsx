@@ -33,13 +33,18 @@ export function LogsPicture({ table }: { readonly table?: Panel | undefined }) {
     () => <FigureView getFigure={() => [panel]} label={label} preferredSize={preferredSize} />,
     [panel.getContentKey?.() ?? panel, label, preferredSize],
   );
+  const mayScroll = rowCount > minVisibleRows;
   const style = {
     '--all-rows': `${height / fontSize}em`,
     '--visible-rows': `${(height - Math.max(0, rowCount - minVisibleRows) * logRowHeight) / fontSize}em`,
     '--roomy-height': formatSideHeight(roomyHeight),
   };
   return (
-    <div class="logs-picture" style={style}>
+    <div
+      class="logs-picture"
+      style={style}
+      {...(mayScroll && { role: 'group', tabIndex: 0, 'aria-label': label })}
+    >
       <div aria-hidden="true">{figure}</div>
       {table === undefined && <ProgressDescription rows={picture.rows} />}
     </div>

@@ -30,7 +30,7 @@ function drawCluster(run: TracedRun, maxMs: number): Panel {
   const { minMs } = timeoutRange;
   const { fixed, random } = text.value.figure;
   const lines = maxMs === minMs ? fixed(minMs) : random(minMs, maxMs);
-  return withTitle(drawVotes(run, 1), lines);
+  return withTitle(drawVotes(run, 1, 0.56), lines);
 }
 
 /** Draws each follower's vote in each term, and the winner once the result is known. */
