@@ -5,8 +5,8 @@ import { findNodeName, getActionBar, getLog, getNodeRows } from '../support/scre
 import { getItemOrThrow, waitForJoin } from '../support/tabs.js';
 
 const names = ['Ada', 'Jun', 'Minji', 'Lea'];
-const phone = { width: 340, height: 600 };
-const picture = { width: 1420, height: 728 };
+const phone = { width: 390, height: 664 };
+const picture = { width: 1640, height: 810 };
 /** Minimum real time between two frames. */
 const captureMs = 200;
 /** Duration of a frame in the animation. Messages need time to be read, but a timeout does not. */
@@ -112,6 +112,10 @@ async function playScene(browser: Browser, url: string): Promise<Frame[]> {
   await recorder.recordUntil((page) =>
     expect(page.locator('tr[data-look=leader] th').filter({ hasNotText: leader })).toHaveCount(1),
   );
+  await recorder.addFrame(2_000);
+  const survivors = names.filter((name) => name !== leader);
+  recorder.caption = 'Three of four nodes are a majority, so the log goes on.';
+  await commit(getItemOrThrow(survivors, 1), 'tea', survivors);
   const newLeader = await recorder.addFrame(2_500);
 
   pages[names.indexOf(leader)] = await tabOf(leader).context().newPage();
@@ -137,7 +141,7 @@ async function playScene(browser: Browser, url: string): Promise<Frame[]> {
   recorder.caption = `${backup} sends conflicting votes. The other three still agree.`;
   await commit(
     'Ada',
-    'tea',
+    'soup',
     names.filter((name) => name !== backup),
   );
   await recorder.addFrame(3_000);
@@ -151,16 +155,20 @@ async function playScene(browser: Browser, url: string): Promise<Frame[]> {
 
 function renderFrame({ caption, screens }: Frame): string {
   const phones = screens.map((png, index) => {
-    const screen =
-      typeof png === 'string' ? png : `<img src="data:image/png;base64,${png.toString('base64')}">`;
-    return `<div><p>${screen}</p>${names[index]}</div>`;
+    if (typeof png === 'string') return `<div class="absent"><h2>${names[index]}</h2><p>${png}</p></div>`;
+    const image = `<img src="data:image/png;base64,${png.toString('base64')}">`;
+    return `<div><h2>${names[index]} · Quorate <span>×</span></h2><p>${image}</p></div>`;
   });
   return `<!doctype html><style>
     body { display: flex; flex-wrap: wrap; justify-content: space-evenly; margin: 0; background: #1d232b;
-      color: white; font: 26px/50px sans-serif; text-align: center }
-    h1 { width: 100%; margin: 0; font-size: 34px; line-height: 78px }
-    p { display: grid; place-items: center; width: ${phone.width}px; height: ${phone.height}px; margin: 0;
-      overflow: hidden; border-radius: 12px; background: black }
+      align-content: start; color: white; font: 26px sans-serif; text-align: center }
+    h1 { width: 100%; margin: 0; font-size: 38px; line-height: 90px }
+    div { overflow: hidden; border-radius: 12px; background: #c9ced9 }
+    h2 { display: flex; justify-content: space-between; width: 220px; margin: 6px 0 0 12px; padding: 0 14px;
+      border-radius: 10px 10px 0 0; background: white; color: #181c26; font: bold 18px/34px sans-serif }
+    p { display: grid; place-items: center; width: ${phone.width}px; height: ${phone.height}px; margin: 0 }
+    .absent { outline: 2px solid #4f586b; outline-offset: -2px }
+    .absent, .absent h2 { background: none; color: #a3acbd }
   </style><h1>${caption}</h1>${phones.join('')}`;
 }
 
