@@ -84,7 +84,7 @@ test('the suggestions alone lead from Start a cluster to two colluding replicas 
   await follow(page, /Make (?!your)\w+( and \w+)? collude\./);
   await follow(page, 'Make your node collude.');
   await follow(page, 'Submit “soup”.');
-  await expect(getNarration(page)).toContainText(/violated.*(pizza.*soup|soup.*pizza)/, patiently);
+  await expect(getNarration(page)).toContainText(/violated.*(tea.*soup|soup.*tea)/, patiently);
   await expect(getCard(page)).toContainText('Play a lab.', patiently);
 });
 

@@ -96,7 +96,9 @@ export const noLiars = noLiarsExcept(() => false);
 export function submit(situation: Situation, value: number): Step {
   const people = situation.voters.filter((voter) => !isSpare(voter));
   if (people.every(isDown)) return bringBack({ ...situation, voters: people }) ?? wait;
-  return situation.hasPendingCommand ? watch : { kind: 'submit', value };
+  if (!situation.hasPendingCommand) return { kind: 'submit', value };
+  // A change of voters is a pending entry too, but the experiment's question is not about that entry.
+  return fixedVoters(situation) ?? watch;
 }
 
 /** Returns the running voters other than the leader, with the spares first, so that a lone visitor's own node is the last. */

@@ -71,7 +71,7 @@ export const pbft: typeof pbftText.value = {
   },
   electedWhy: (node, epoch, _, of) =>
     epoch === 0
-      ? `명령의 순서를 정합니다. 레플리카 ${of}개는 규칙을 어기는 비잔틴 노드 ${Math.floor((of - 1) / 3)}개를 견딥니다(n ≥ 3f + 1).`
+      ? `명령의 순서를 정합니다. 레플리카 ${of}개는 규칙을 어기는 비잔틴 노드 ${Math.floor((of - 1) / 3)}개를 견딥니다(n\u00a0≥\u00a03f\u00a0+\u00a01).`
       : `뷰 변경(view change)으로 ${appendKoreanParticle(node, '이/가')} 뷰 ${formatNumber(epoch)}의 프라이머리가 되었습니다.`,
   noLeaderWhy: '보낸 명령이 타임아웃되어야 뷰 변경(view change)으로 프라이머리를 바꿉니다.',
   countdown: (seconds) => `${seconds}초 뒤 백업이 뷰 변경을 요청합니다.`,

@@ -1,4 +1,5 @@
 import type { NodeId } from '@quorate/protocols/core';
+import { nullRequestDigest } from '@quorate/protocols/pbft';
 import { getProtocolKind, toleratesByzantine } from '../../cluster/cluster.js';
 import { findLatestSubmission } from '../../cluster/state/narration/current-state.js';
 import type { AcceptedProposals } from '../../cluster/state/narration/proposals.js';
@@ -277,6 +278,7 @@ function describeContent(proposals: AcceptedProposals, message: TrackedMessage):
 
 /** Names the commands that a digest stands for. Returns null if no replica has reported them. */
 export function describeDigest(proposals: AcceptedProposals, digest: string): string | null {
+  if (digest === nullRequestDigest) return safetyText.value.commands([]);
   const proposal = [...proposals.values()].find((each) => digest.startsWith(each.digest));
   const commands = proposal?.commands.map(({ text }) => quoteUserText(text));
   return commands === undefined ? null : safetyText.value.commands(commands);

@@ -1,2 +1,3 @@
+export { nullRequestDigest } from './digests.js';
 export { pbftManifest } from './manifest.js';
 export { pbft } from './protocol.js';
