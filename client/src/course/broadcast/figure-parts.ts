@@ -93,7 +93,7 @@ export function drawBroadcast(
   const count = others.filter((node) => hasDelivered(broadcast, node)).length;
   const note = broadcastFigureText.value.others(count, others.length);
   const draw = (box: Box) => [
-    ...panel.draw(box),
+    ...panel.draw({ ...box, height: box.height - lineHeight }),
     drawText(
       note,
       { x: box.x + 2, y: box.y + box.height - lineHeight / 2 },

@@ -131,7 +131,8 @@ function drawRegions(
     const y = Math.min(...boxes.map((box) => box.y)) - above;
     const width =
       Math.min(bounds.x + bounds.width, Math.max(...boxes.map((box) => box.x + box.width)) + 6) - x;
-    const height = Math.max(...boxes.map((box) => box.y + box.height)) + below - y;
+    const bottom = Math.max(...boxes.map((box) => box.y + box.height)) + below;
+    const height = (isAbove ? Math.min(bounds.y + bounds.height, bottom) : bottom) - y;
     const at = { x: x + width / 2, y: isAbove ? y + above / 2 : y + height - below / 2 };
     return [drawBox({ x, y, width, height }, 'tint', tone, 12), drawText(label, at, { isBold: true })];
   });
