@@ -126,7 +126,7 @@ it.each([
   ['an unknown turn', 'turn first', 'turn last', 'turn last', 'Unknown or repeated name "turn last"'],
   ['another round’s placeholder', '{oldLeader}', '{rival}', '{rival}', 'Unknown placeholder {rival}'],
   ['an unknown term', '(quorum)', '(most)', '(most)', 'The glossary has no term "most"'],
-  ['a link in a hint', '<!-- hint', '[A](term) $&', '[A]', 'This text cannot contain a link'],
+  ['a link in a choice', '- [ ] ', '$&[A](term) ', '[A]', 'This text cannot contain a link'],
   ['a missing rule', /.*count\.rule.*/, '', '-- tasks', 'Add the text marked <!-- count.rule -->'],
   ['a placeholder in a rule', '<!-- count.rule', '{term} $&', 'count.rule', 'Unknown placeholder {term}'],
 ])('reports %s in a lab with its file and line', (_, before, after, place, message) => {

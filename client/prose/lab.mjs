@@ -83,7 +83,8 @@ function compileRound({ head, rest }, english, { facts, answer, goals, verdicts,
         `The script has no remark '${name}'. Check the spelling in both files.`,
       );
 
-  for (const block of [head, ...intro, ...sections.map((part) => part.head)]) checkReferences(block, [], []);
+  for (const block of [head, ...sections.map((part) => part.head)]) checkReferences(block, [], []);
+  for (const block of intro) checkReferences(block, [], isButton(block) ? [] : terms);
   const goalTexts = goals.map((goal) => {
     const name = `goal ${goal.name}`;
     return [
@@ -115,8 +116,7 @@ function compileRound({ head, rest }, english, { facts, answer, goals, verdicts,
  * @param {readonly string[]} terms
  */
 function compileGoal({ head, rest }, english, answer, facts, terms) {
-  for (const block of rest)
-    checkReferences(block, facts, block.path === 'p' || /^(solo$|turn )/.test(block.comment) ? terms : []);
+  for (const block of rest) checkReferences(block, facts, isButton(block) ? [] : terms);
   const known = ['solo', 'hint', 'continueLabel', ...facts.map((fact) => `turn ${fact}`)];
   const names = known.filter((name) =>
     english.some(({ path, comment }) => path === quotePath && comment === name),
@@ -156,10 +156,18 @@ function compileTasks({ head, rest }, script, terms) {
   return Object.fromEntries(
     script.map(({ name, facts }) => {
       const item = getItem(name).head;
-      checkReferences(item, facts, /\b(sentences?|story|stories)\b/.test(name) ? terms : []);
+      checkReferences(item, facts, /\bchoices\./.test(name) ? [] : terms);
       return [name, item.text];
     }),
   );
+}
+
+/**
+ * Returns whether a text is the label of a button, which cannot contain a link.
+ * @param {Block} block
+ */
+function isButton({ path, comment }) {
+  return path === 'ul li p' || comment === 'continueLabel';
 }
 
 /**

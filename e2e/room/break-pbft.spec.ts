@@ -142,7 +142,7 @@ test('two replicas that are played by hand violate agreement in the playground @
 
 test('a lone learner plays both colluders in a simulation @full', async ({ page, server }) => {
   await page.goto(`${server.url}/playground/?lab=break-pbft&round=4`);
-  await page.locator('.step-question button').first().click();
+  await page.locator('.step-choices button').first().click();
   await page.getByRole('button', { name: 'Start round' }).click();
   await decideByHand([page], { until: 'discuss', pick });
   await expect(page.getByText('Your node executed tea.')).toBeVisible();

@@ -21,7 +21,7 @@ test('a lesson keeps its question and continues in a simulation when a needed ta
   await pickLesson(teacher, requireLesson('byzantine-primary'));
   await advanceTo(teacher, 2);
   await expect(student.evaluate(() => window.quorate.crash())).rejects.toThrow('only what the step asks for');
-  await student.locator('.step-question button').first().click();
+  await student.locator('.step-choices button').first().click();
   await expect(teacher.getByText('1 of 3 answered')).toBeVisible();
   const question = await teacher.locator('.lesson-poll').innerText();
 

@@ -24,7 +24,7 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   for (const [i, page] of group.openPages.entries()) {
     await expect(page.getByText('Your predictions differ')).toBeHidden();
     await page
-      .locator('.step-question button')
+      .locator('.step-choices button')
       .nth(i % 2)
       .click();
   }
@@ -78,7 +78,7 @@ test('a lab that is taller than the window scrolls, and its footer does not cove
 }) => {
   await page.setViewportSize({ width: 390, height: 540 });
   await page.goto(`${server.url}/playground/?lab=crash-raft&round=2`);
-  await page.locator('.step-question button').first().click();
+  await page.locator('.step-choices button').first().click();
   await page.getByRole('button', { name: 'Start round', exact: true }).click();
   await expect(page.locator('.action-bar')).toBeVisible();
   await page.evaluate(() => scrollTo(0, 0));

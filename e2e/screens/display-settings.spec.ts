@@ -48,7 +48,7 @@ for (const locale of ['en', 'ko'])
     test('every control of a lesson and a lab is usable @full', async ({ page }) => {
       for (const query of ['lesson=election-restriction&step=2', 'lab=get-the-message-through']) {
         await page.goto(`${offlineFile}?${query}`);
-        await page.locator('.step-question button').first().click();
+        await page.locator('.step-choices button').first().click();
         await expectUsableControls(page);
       }
       await page.locator('main .button.main').click();

@@ -34,8 +34,8 @@ export function measureTaps(url: string): Promise<readonly number[]> {
     const phone = await openSlowDevice(classroom, 'name=Minji', { width: 390, height: 664 });
     const tookMs: number[] = [];
     await teachLesson(classroom, async () => {
-      await phone.waitForSelector('.step-question button', waitOptions);
-      for (const choice of await phone.$$('.step-question button')) {
+      await phone.waitForSelector('.step-choices button', waitOptions);
+      for (const choice of await phone.$$('.step-choices button')) {
         await sleep(thinkTimeMs);
         const watcher = await choice.evaluateHandle(watchTap);
         await choice.click();

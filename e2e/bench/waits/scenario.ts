@@ -82,7 +82,7 @@ async function* measureLabWaits(teacher: Page, phones: readonly Page[]): Waits {
     },
     Array.from({ length: lab.groups }, (_, group) => ids.filter((_id, i) => i % lab.groups === group)),
   );
-  for (const page of phones) await page.locator('[data-round="3"] .step-question button').first().click();
+  for (const page of phones) await page.locator('[data-round="3"] .step-choices button').first().click();
   const buttons = phones
     .slice(0, lab.groups)
     .map((page) => page.getByRole('button', { name: 'Start round', exact: true }));

@@ -138,7 +138,7 @@ export class LabTabs implements LabPlayers {
   /** Makes every member choose the first prediction, and presses Start. */
   async startRound(): Promise<void> {
     for (const page of this.openPages)
-      await page.locator('[data-phase="predict"] .step-question button').first().click();
+      await page.locator('[data-phase="predict"] .step-choices button').first().click();
     await this.pageOf().getByRole('button', { name: 'Start round', exact: true }).click();
   }
 

@@ -1,17 +1,25 @@
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { scrollIntoView } from '../../ui/platform/scroll-into-view.js';
 import { parseTerms, type TextPiece } from './terms.js';
 import { glossaryText } from './text.js';
 import './glossary.css';
 
+type Props = {
+  readonly text: string;
+  /** Precedes the text in its paragraph. */
+  readonly children?: ComponentChildren;
+};
+
 /** Renders a paragraph whose glossary terms show their definition below it when they are pressed. */
-export function TextWithTerms({ text }: { readonly text: string }) {
+export function TextWithTerms({ text, children }: Props) {
   const [openId, setOpenId] = useState<string | null>(null);
   const open = openId === null ? undefined : glossaryText.value[openId];
   const pieces = parseTerms(text);
   return (
     <>
       <p>
+        {children}
         {pieces.map((piece, i) => {
           // Preact rewrites an empty text node in every render, and the browser then produces a frame.
           if (piece.kind === 'plain') return piece.text.slice(getTermSuffix(pieces, i - 1).length) || null;

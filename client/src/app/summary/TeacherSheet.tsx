@@ -97,22 +97,22 @@ function RoundSection({ title, round, notes }: Entry) {
     if (answer === undefined) return [];
     const asked = goals[name]?.({});
     const correct = asked?.choices?.[answer];
-    return correct === undefined ? [] : `${asked?.question} ${correct.label}.`;
+    return correct === undefined ? [] : stripTerms(`${asked?.question} ${correct.label}.`);
   });
   return (
     <section>
       <h2>
         {title} <small class="muted">{text.effort(countScreens(round), round.effort)}</small>
       </h2>
-      <p>{goal}</p>
+      <p>{stripTerms(goal)}</p>
       <p>
-        <strong>{text.prediction}</strong> {question}
+        <strong>{text.prediction}</strong> {stripTerms(question)}
       </p>
       <ul class="sheet-choices">
         {Object.entries(choices).map(([name, { label, reply }]) => (
           <li key={name} data-correct={name === round.answer}>
             {name === round.answer ? <strong>{label}.</strong> : `${label}.`}{' '}
-            <span class="muted">{reply}</span>
+            <span class="muted">{stripTerms(reply)}</span>
           </li>
         ))}
       </ul>

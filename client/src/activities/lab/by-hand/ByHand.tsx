@@ -5,6 +5,7 @@ import { NoticeArea } from '../../../ui/Notice.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { canManageRoom } from '../../../workbench/stores/room.js';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
+import { stripTerms } from '../../glossary/terms.js';
 import { waitText } from '../../lesson/text.js';
 import type { RoundContext } from '../lab.js';
 import { getMistakesKey } from '../progress.js';
@@ -55,7 +56,7 @@ export function ByHand({ view, step, isAnonymous }: Props) {
         {named.length === 0 ? text.waitingForAll : waitText.value.waitingFor(view.formatNames(named))}
         {answers && (
           <span class="hand-answers">
-            {answers.join('\n')}
+            {stripTerms(answers.join('\n'))}
             <Mistakes view={view} />
           </span>
         )}
@@ -164,14 +165,15 @@ function TaskScreen({ view, task, index, waiting, finish }: TaskProps) {
       {waiting || (
         <>
           <div class={choices.length > maxChoicesInRow ? 'hand-task two-rows' : 'hand-task'}>
-            <p role="status">
-              {feedback?.isCorrect !== undefined && (
-                <strong>{text[feedback.isCorrect ? 'correct' : 'incorrect']} </strong>
-              )}
-              {feedback?.text ?? <strong>{task.question}</strong>}
-            </p>
+            <div role="status" class={feedback ? undefined : 'hand-question'}>
+              <TextWithTerms key={chosen} text={feedback?.text ?? task.question}>
+                {feedback?.isCorrect !== undefined && (
+                  <strong>{text[feedback.isCorrect ? 'correct' : 'incorrect']} </strong>
+                )}
+              </TextWithTerms>
+            </div>
             {choices.length > 0 && (
-              <fieldset class="lab-slots hand-choices" aria-label={task.question}>
+              <fieldset class="lab-slots hand-choices" aria-label={stripTerms(task.question)}>
                 {choices.map(([id, label]) => (
                   <Button key={id} pressed={chosen === id} onClick={() => setChosen(id)}>
                     {label}
@@ -213,7 +215,7 @@ function Screen({ view, sentence, figure, note, isOwnTurn, taskId, children }: S
         </div>
       </header>
       <HandFigure figure={figure} />
-      {note !== undefined && <p class="hand-note">{note}</p>}
+      {note !== undefined && <p class="hand-note">{stripTerms(note)}</p>}
       <NoticeArea />
       <footer>
         <div class="hand-actions" inert={view.isPaused}>

@@ -1,6 +1,7 @@
 import { assert, type NodeId } from '@quorate/protocols/core';
 import type { Arrow } from '../../../figure/parts/arrow.js';
 import { useRoster } from '../../../workbench/stores/index.js';
+import { stripTerms } from '../../glossary/terms.js';
 import { without } from '../../stage/nodes.js';
 import type { Round, RoundContext, RoundViewProps } from '../lab.js';
 import { byHandText } from '../text.js';
@@ -64,7 +65,7 @@ export function createRoundByHand<State>(
       nodes: players.slice(0, script.nodeCount),
       scene: JSON.stringify({ turns: [], states: [] }),
     }),
-    listRules: script.listRules,
+    listRules: () => script.listRules().map(stripTerms),
     goals: Object.fromEntries(goals),
     Result,
   };

@@ -6,6 +6,7 @@ import { Header } from '../../../workbench/frame/Header.js';
 import { PausedByNotice } from '../../../workbench/frame/PausedByNotice.js';
 import { formatErrorMessage } from '../../../workbench/stores/commands.js';
 import { useStores } from '../../../workbench/stores/index.js';
+import { TextWithTerms } from '../../glossary/TextWithTerms.js';
 import { tickMs } from '../driver.js';
 import { labsText } from '../text.js';
 import { SkipRound } from './Confirmation.js';
@@ -64,7 +65,9 @@ function Phase({ view }: LabViewProps) {
     case 'setUp':
       return (
         <>
-          <p class="lab-sentence lab-goal-bar">{round.text().goal}</p>
+          <div class="lab-sentence lab-goal-bar">
+            <TextWithTerms text={round.text().goal} />
+          </div>
           {round.setUp !== undefined && <StartingNodes view={view} />}
         </>
       );

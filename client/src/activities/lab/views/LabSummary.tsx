@@ -96,8 +96,8 @@ function summarizeRounds({ driver, progress, getPrediction }: LabView): readonly
     return {
       title,
       outcome,
-      question,
-      answer: `${text.answer(correct.label)} ${correct.reply}`,
+      question: stripTerms(question),
+      answer: `${text.answer(correct.label)} ${stripTerms(correct.reply)}`,
       prediction: isPredicted ? text.predictedCorrectly : predicted && text.predictedOther(predicted.label),
       isPredicted,
     };

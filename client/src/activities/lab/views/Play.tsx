@@ -1,7 +1,6 @@
 import { getOwn } from '@quorate/protocols/core';
 import { Button } from '../../../ui/Button.js';
 import { Menu } from '../../../ui/Menu.js';
-import { Sentence } from '../../../ui/Sentence.js';
 import { ActionBar } from '../../../workbench/actions/ActionBar.js';
 import { ClusterView } from '../../../workbench/ClusterView.js';
 import { Headline } from '../../../workbench/headline/Headline.js';
@@ -145,9 +144,7 @@ function Hint({ view: { progress, isAlone }, goalText }: GoalProps) {
   const address = location.host + location.pathname.replace(/\/$/, '');
   return (
     <Menu key={progress.goal} title={text.hint}>
-      <p>
-        <Sentence text={goalText.hint ?? text.defaultHint} />
-      </p>
+      <TextWithTerms text={goalText.hint ?? text.defaultHint} />
       <p class="muted">{isAlone ? text.howToAct : text.howToReturn(address)}</p>
     </Menu>
   );
@@ -165,13 +162,13 @@ function Question({ view, goalText, answer }: GoalProps & { readonly answer: str
         chosen={chosen}
         onChoose={self === null ? null : (choice) => act(() => driver.answer(self, choice, progress))}
       />
-      <p class="lab-status" role="status">
+      <div class="lab-status" role="status">
         {reply && (
-          <>
-            <strong>{playerText.value[chosen === answer ? 'correct' : 'incorrect']}</strong> {reply}
-          </>
+          <TextWithTerms key={reply} text={reply}>
+            <strong>{playerText.value[chosen === answer ? 'correct' : 'incorrect']}</strong>{' '}
+          </TextWithTerms>
         )}
-      </p>
+      </div>
     </div>
   );
 }

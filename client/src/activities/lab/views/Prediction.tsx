@@ -1,6 +1,7 @@
 import { Button } from '../../../ui/Button.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
 import { toggleRoomCode } from '../../../workbench/actions/page-actions.js';
+import { TextWithTerms } from '../../glossary/TextWithTerms.js';
 import { StepQuestion } from '../../lesson/views/StepView.js';
 import { findOutcome, getOpenPrediction, getPredictions } from '../progress.js';
 import { labsText } from '../text.js';
@@ -36,7 +37,9 @@ export function Prediction({ view }: LabViewProps) {
   });
   return (
     <main class="lab-text">
-      <p class="lab-goal">{round.text().goal}</p>
+      <div class="lab-goal">
+        <TextWithTerms key={progress.round} text={round.text().goal} />
+      </div>
       {round.setUp !== undefined && progress.attemptId > 0 && <p class="muted">{text.newCluster}</p>}
       {setback !== undefined && progress.attemptId > 0 && (
         <p class="lab-note" role="status">

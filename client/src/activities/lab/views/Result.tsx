@@ -2,6 +2,7 @@ import { getOwn } from '@quorate/protocols/core';
 import { useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { formatRoute } from '../../../ui/platform/routes.js';
+import { markUpNodeName } from '../../../ui/text/sentence.js';
 import { isShowingNow } from '../../../workbench/actions/run-actions.js';
 import { ClusterView } from '../../../workbench/ClusterView.js';
 import { useStores } from '../../../workbench/stores/index.js';
@@ -74,15 +75,12 @@ function Feedback({ view: { round, getPrediction } }: LabViewProps) {
   if (chosen === undefined || correct === undefined) return null;
   return (
     <div class="lab-feedback">
-      <p>
-        {question} <strong>{correct.label}.</strong>
-      </p>
-      <p>
+      <TextWithTerms text={`${question} ${markUpNodeName(correct.label)}.`} />
+      <TextWithTerms text={chosen.reply}>
         <strong data-correct={chosen === correct}>
           {chosen === correct ? `✓ ${text.predictedCorrectly}` : `✗ ${text.predictedOther(chosen.label)}`}.
         </strong>{' '}
-        {chosen.reply}
-      </p>
+      </TextWithTerms>
       {round.ruleSwitch !== undefined && (
         <a href={formatRoute('lesson', round.ruleSwitch)} target="_blank" rel="noopener">
           {text.ruleSwitch} ↗

@@ -69,7 +69,7 @@ export function StepQuestion({ text: { question, choices = {} }, chosen, onChoos
   return (
     <fieldset class="step-question" tabindex={-1} disabled={onChoose === null}>
       <legend>
-        <Sentence text={question} />
+        <TextWithTerms key={question} text={question} />
       </legend>
       <div class={`step-choices ${isDense ? 'dense' : ''}`}>
         {Object.entries(choices).map(([id, { label }], i) => (

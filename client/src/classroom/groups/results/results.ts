@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals';
+import { stripTerms } from '../../../activities/glossary/terms.js';
 import type { Lab } from '../../../activities/lab/lab.js';
 import {
   findOutcome,
@@ -127,7 +128,7 @@ type QuestionText = Pick<StepText, 'question' | 'choices'>;
 
 function describeQuestion({ question = '', choices = {} }: QuestionText, answer: string) {
   return {
-    question: stripMarkup(question),
+    question: stripTerms(question),
     choices: Object.entries(choices).map(([id, { label }]) => ({
       label: stripMarkup(label),
       isCorrect: id === answer,
