@@ -85,7 +85,7 @@ it.each([
   ['a renamed choice', '<!-- no', '<!-- never', '11: Expected choice 2'],
   ['a missing reply', '  - Wrong.', '', '11: Add a reply'],
   ['a question that the script lacks', '> Try it.', '#### Why?', '15: This kind of text is not shown'],
-  ['a missing suggestion', '> Try it.', '', '14: Add a suggestion'],
+  ['a missing takeaway', '> Try it.', '', '14: Add the sentence to remember'],
   ['HTML', 'The end', 'The <b>end</b>', '14: Use no HTML'],
 ])('reports %s with its file and line', (_, before, after, message) => {
   expect(() => compile(lesson.replace(before, after))).toThrow(`ko.md:${message}`);

@@ -41,11 +41,11 @@ export function compileLesson(blocks, english, script, terms) {
     title: requireText(intro, 'h2', intro[0], 'the heading "## Lesson: Title"').replace(/^[^:]*: /, ''),
     summary: requireText(intro, 'p', intro[0], 'a sentence for the table of contents'),
     source: requireText(intro, 'blockquote p', intro[0], 'the source, as "> Paper, section"'),
-    suggestion: requireText(
+    takeaway: requireText(
       ending,
       'blockquote p',
       blocks.at(-1),
-      'a suggestion for free play, as a last line "> Try this."',
+      'the sentence to remember, as a last line "> Sentence."',
     ),
     keyTerms: Object.fromEntries(keyTerms),
     steps: Object.fromEntries(steps),

@@ -55,10 +55,12 @@ test('a study group finishes a lesson although one member reloads and its host l
   await advance(first, 4);
   await advance(first, 5);
   await expect(second.getByText('Last step: try the experiment.')).toBeVisible(stepTimeout);
+  await expect(first.locator('.takeaway p')).toBeHidden();
   await second.getByRole('switch').click();
   await expect(first.getByText('committed entry lost')).toBeVisible(stepTimeout);
   for (const { page } of others) {
     await expect(page.getByText('The group has finished this lesson.')).toBeVisible(stepTimeout);
+    await expect(page.locator('.takeaway p')).toBeVisible();
     await expect(page.getByRole('alert')).toHaveCount(0);
   }
   await first.locator('.lesson-buttons summary').click();

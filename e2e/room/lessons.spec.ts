@@ -210,13 +210,15 @@ test('a volunteer returns to answer, and every page follows Back and the teacher
   await expect(figure).toContainText('RequestVote');
 
   await advanceTo(teacher, 5);
+  await expect(volunteer.getByText('The teacher chooses.')).toBeVisible(stepTimeout);
+  for (const page of [projector, volunteer]) await expect(page.locator('.takeaway')).toHaveCount(0);
   await teacher.getByRole('switch').click();
   for (const page of [teacher, projector, volunteer]) {
     await expect(page.locator('.scene-title.violated')).toContainText('Prof wins', stepTimeout);
+    await expect(page.locator('.takeaway p')).toBeVisible();
     await expect(getSimulatedLabel(page)).toBeVisible();
   }
   await expect(volunteer.getByRole('switch')).toHaveCount(0);
-  await expect(volunteer.getByText('The teacher chooses.')).toBeVisible();
   for (const page of [teacher, projector]) await expect(page.getByText('The teacher chooses.')).toBeHidden();
   await expect(figure).toContainText('soup');
   await teacher.keyboard.press('ArrowLeft');
@@ -277,7 +279,7 @@ test('a class with too few tabs can take a lesson on a simulated cluster @full',
   await expect(student.getByLabel('Step 4 of')).toBeVisible(stepTimeout);
   await advanceTo(teacher, 5);
   const opened = context.waitForEvent('page', stepTimeout);
-  await student.getByRole('link', { name: 'Free play' }).click(stepTimeout);
+  await student.getByRole('link', { name: 'Try it in the playground' }).click(stepTimeout);
   await expect((await opened).locator('.nodes-picture')).toBeVisible(stepTimeout);
 });
 

@@ -90,11 +90,11 @@ function findHiddenTeaching(): string[] {
   };
   const listHidden = (...selectors: string[]) =>
     selectors.filter((selector) => ![...document.querySelectorAll(selector)].every(isInView));
-  const scene = ['.scene-title', '.scene > .figure', '.free-scene'];
+  const scene = ['.scene-title', '.scene > .figure'];
   const controls = '.step-question:enabled, .experiment-control';
   const first = document.querySelector(controls)
     ? [controls]
-    : ['.prediction-feedback', '.step-body:first-child', '.free-controls', '.lesson-buttons:not(:empty)'];
+    : ['.prediction-feedback', '.step-body:first-child', '.lesson-buttons:not(:empty)'];
   const problems = listHidden(...scene, ...first).map((part) => `${part} is out of view`);
   const top = scrollY;
   for (const text of ['.prediction-feedback', '.step-body', '.step-question']) {
@@ -240,15 +240,6 @@ for (const { id, number, lesson } of course) {
           await skipTrial(page);
           await checkSoloStep(page, report, `${i + 1}-trial`, shown);
         }
-        await page.setViewportSize(screens[1].size);
-        await page.locator('.lesson-buttons > :last-child').click();
-        await page.locator('.nodes-picture svg').waitFor();
-        expect
-          .soft(
-            [...(await page.evaluate(findHiddenTeaching)), ...(await page.evaluate(findOverflow))],
-            'free play',
-          )
-          .toEqual([]);
         expect(await report.finish(`${id}-solo`)).toEqual([]);
       });
     });

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { repositoryRoot } from '../support/root.js';
-import { stepTimeout } from '../support/screens/lessons.js';
+import { requireLesson, stepTimeout } from '../support/screens/lessons.js';
 
 const file = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
 
@@ -21,20 +21,23 @@ test('a keycap chooses its answer, and a wrong prediction shows the right one', 
   await expect(page.getByText('The answer: Only Jun')).toBeVisible();
 });
 
-test('a learner switches a rule off and tries again', async ({ page }) => {
+test('a learner switches a rule off, gets the takeaway, and tries again', async ({ page }) => {
   await page.goto(`${file}?lesson=election-restriction&step=99`);
-  const [figure, next] = [page.locator('.figure'), page.getByRole('button', { name: 'Next' })];
-  await expect(next).not.toHaveClass(/main/);
-  await page.getByRole('switch').waitFor();
+  const [figure, next] = [page.locator('.figure'), page.getByRole('link', { name: 'Next lesson' })];
+  const switchOff = page.getByRole('button', { name: 'Switch it off' });
+  const prominent = await switchOff.evaluate((button) => getComputedStyle(button).backgroundColor);
+  await expect(next).not.toHaveCSS('background-color', prominent);
+  await expect(page.locator('.takeaway p')).toBeHidden();
   // A step opens by scrolling smoothly to its scene.
   await expect.poll(() => page.locator('.scene').boundingBox()).toMatchObject({ y: 0 });
 
   const box = await figure.boundingBox();
-  await page.getByRole('switch', { checked: true }).click();
+  await switchOff.click();
   await expect(page.locator('.scene[data-running="true"]')).toContainText('off (unsafe)');
   expect(await figure.boundingBox()).toEqual(box);
   await expect(page.locator('.scene-title.violated')).toContainText('overwrites tea', stepTimeout);
-  await expect(next).toHaveClass(/main/);
+  await expect(next).toHaveCSS('background-color', prominent);
+  await expect(page.locator('.takeaway p')).toBeInViewport({ ratio: 1 });
   expect(await figure.ariaSnapshot()).toContain('leader, term 2');
 
   await page.getByRole('switch', { checked: false }).click();
@@ -42,6 +45,16 @@ test('a learner switches a rule off and tries again', async ({ page }) => {
     ['on vote refused', 'off (unsafe) committed entry lost'],
     stepTimeout,
   );
+});
+
+test('a learner who skips the experiment can read the takeaway, and open a playground', async ({ page }) => {
+  await page.goto(`${file}?lesson=zab-broadcast&step=99`);
+  await page.getByText('What to remember').click();
+  await expect(page.locator('.takeaway p')).toHaveText(
+    requireLesson('zab-broadcast').lesson.text.value.takeaway,
+  );
+  await page.getByRole('link', { name: 'Try it in the playground' }).click();
+  await expect(page.locator('.nodes-picture')).toContainText('epoch');
 });
 
 test('a lesson stays usable if its figure throws @full', async ({ page }) => {
@@ -53,38 +66,15 @@ test('a lesson stays usable if its figure throws @full', async ({ page }) => {
   await expect(page.getByRole('switch')).toBeVisible();
 });
 
-test('a learner clicks who crashes, scrubs the trial, and plays on with the nodes in their places @full', async ({
-  page,
-}) => {
+test('a learner clicks who crashes, and scrubs the trial @full', async ({ page }) => {
   await page.goto(`${file}?lesson=leader-election&step=99`);
   const getNode = (name: string) => page.locator('.figure').getByRole('button', { name, exact: true });
-  const listPlaces = () =>
-    Promise.all(
-      ['Ada', 'Jun', 'Kim'].map(async (name) => {
-        const { x = 0, width = 0 } = (await getNode(name).boundingBox()) ?? {};
-        return x + width / 2;
-      }),
-    );
   await getNode('Ada').click();
   const scrubber = page.getByRole('slider', { name: 'Time in this step' });
   await scrubber.press('End');
   await expect(page.locator('.figure')).toContainText('leader, term 2');
   await scrubber.press('Home');
   await expect(page.locator('.figure')).not.toContainText('term 2');
-  const places = await listPlaces();
-
-  await page.getByRole('button', { name: 'Next' }).click();
-  await expect(page.locator('.nodes-picture')).toContainText('leader, term 1');
-  // The cards become wider, which moves their centres by less than 50 px.
-  expect(await listPlaces()).toEqual(places.map((x) => expect.closeTo(x, -2)));
-  await getNode('Ada').click();
-  await page
-    .getByRole('dialog', { name: 'Ada' })
-    .getByRole('button', { name: /^Crash/ })
-    .click();
-  await expect(page.locator('.nodes-picture')).toContainText('crashed');
-  await page.getByRole('button', { name: 'Back' }).click();
-  await expect(page.locator('.experiment')).toBeVisible();
 });
 
 test('the figure shows a slider’s outcome before the thumb is released @full', async ({ page }) => {

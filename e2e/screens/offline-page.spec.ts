@@ -87,7 +87,7 @@ test('the Copy button falls back to copying a text selection when a sandboxed if
   await expect(frame.getByRole('alert')).toBeInViewport();
 });
 
-test('a lesson leads to free play in a sandboxed iframe @full', async ({ context, page }) => {
+test('a lesson leads to the playground in a sandboxed iframe @full', async ({ context, page }) => {
   await context.setOffline(false);
   // A real server, because Playwright adds CORS headers to the responses that it fulfils.
   const web = await serveFolder(path.join(repositoryRoot, 'client/dist/file'));
@@ -97,7 +97,7 @@ test('a lesson leads to free play in a sandboxed iframe @full', async ({ context
       `<iframe sandbox="allow-scripts" src="${web.url}playground?lesson=election-restriction&step=7" width="360" height="600"></iframe>`,
     );
     const frame = page.frameLocator('iframe');
-    await frame.getByRole('button', { name: 'Next' }).click();
+    await frame.getByRole('link', { name: 'Try it in the playground' }).click();
     await expect(frame.locator('.nodes-picture')).toBeVisible();
   } finally {
     await web.close();

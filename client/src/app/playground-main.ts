@@ -1,4 +1,5 @@
 import type { AnyProtocol } from '@quorate/protocols/core';
+import { listProtocolNames } from '@quorate/protocols/manifest';
 import { quorateVersion } from '@quorate/runtime/util';
 import type { ComponentChildren } from 'preact';
 import { h } from 'preact';
@@ -52,7 +53,7 @@ function showContents(route: Route, unknownId: string | null = null): void {
   );
 }
 
-async function startPlayground({ tabs, play: assignment }: Route<'playground'>): Promise<void> {
+async function startPlayground({ tabs, play: assignment, protocol }: Route<'playground'>): Promise<void> {
   handleDroppedFiles();
   // The user has edited the fragment, for example by pasting the complete version of a truncated link.
   addEventListener('hashchange', () => location.reload());
@@ -66,6 +67,8 @@ async function startPlayground({ tabs, play: assignment }: Route<'playground'>):
     if (script === null) return location.replace(formatRoute('editor', { assignment }));
     customProtocol = await chooseDraft(assignment, script);
   }
+  const linkedProtocol = listProtocolNames().find((name) => name === protocol);
+  if (linkedProtocol !== undefined) chooseProtocol(linkedProtocol);
   let unmount = (): void => root.replaceChildren();
   const playground: Playground = new Playground({
     nodeCount: tabs,
@@ -81,7 +84,7 @@ async function startPlayground({ tabs, play: assignment }: Route<'playground'>):
   const isIntact = await playground.enter();
   if (!isIntact) root.before(notice(branchesText.peek().damaged));
   const { stores } = playground;
-  if (assignment !== null && stores.cluster.rewind?.branches.peek().length === 0)
+  if ((assignment ?? linkedProtocol) !== undefined && stores.cluster.rewind?.branches.peek().length === 0)
     await startRunAndShowCluster(stores, (choice) => requireControl(stores.cluster).start(choice));
 }
 
@@ -199,8 +202,7 @@ async function showPage(route: Route): Promise<void> {
       if (lab === undefined) return showContents(route, route.lab);
       return startLab(route.lab, lab, route.round ?? 0, root);
     }
-    case 'lesson':
-    case 'freePlay': {
+    case 'lesson': {
       const entry = findLesson(route.lesson);
       if (entry === undefined) return showContents(route, route.lesson);
       return startLesson(entry, route, root);

@@ -1,14 +1,9 @@
-import { type Box, drawText, lineHeight, type Point, type Shape, type Size } from './shapes.js';
-
-/** Each actor's position, as fractions of a panel. */
-export type Places = ReadonlyMap<string, Point>;
+import { type Box, drawText, lineHeight, type Shape, type Size } from './shapes.js';
 
 /** One drawing of a figure, such as the network or the logs. */
 export type Panel = {
   /** The space that the panel needs. It must not change during a lesson, or the other panel would move. */
   readonly minSize: Size;
-  /** Present if the actors were placed by hand. */
-  readonly places?: Places;
   /** Returns a string that changes whenever the drawing does, so that a live view can skip the others. */
   getContentKey?(): string;
   draw(box: Box): readonly Shape[];

@@ -27,10 +27,10 @@ export const chooseByKey: Action = {
 
 export type LessonActions = { readonly back: Action; readonly next: Action; readonly skipPrediction: Action };
 
-/** Returns the actions of a lesson's page. `open` replaces the session with one at a step, or with free play. */
+/** Returns the actions of a lesson's page. `open` replaces the session with one at a step. */
 export function createLessonActions(
   session: LessonSession,
-  open: (step: number | 'freePlay') => Promise<void>,
+  open: (step: number) => Promise<void>,
 ): LessonActions {
   const { steps } = session.entry.lesson;
   const getScene = () => session.scenes.value.at(-1);
@@ -56,8 +56,9 @@ export function createLessonActions(
       },
       kind: () => (session.isRunning.value ? 'plain' : 'main'),
       shortcut: nextStepShortcut,
+      isAvailable: () => getScene()?.step !== experimentStep,
       disabledReason: () => (needsPrediction() ? playerText.value.chooseFirst : null),
-      perform: () => (getScene()?.step === experimentStep ? open('freePlay') : session.next()),
+      perform: () => session.next(),
     },
     // A presentation remote cannot choose an answer. This action has no button, so that learners still predict.
     skipPrediction: {

@@ -81,6 +81,11 @@ export class ExperimentSession {
     return this.#finished.value.flatMap((trial) => this.#describe(trial) ?? []);
   }
 
+  /** Whether a trial has ended with another value than the first, which is the experiment's baseline. */
+  get isTried(): boolean {
+    return this.#finished.value.some(({ value }) => value !== this.definition.values[0]);
+  }
+
   /** The outcome of the displayed trial, while its end is shown. */
   get outcome(): TrialOutcome | undefined {
     const shown = this.#shown.value;

@@ -1,8 +1,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Scene } from '../../api/types.js';
-import type { Figure, Panel } from '../../figure/figure.js';
+import type { Figure } from '../../figure/figure.js';
 import type { TracedRun } from '../../figure/traced-run.js';
-import type { DisplayedRun } from '../../protocols/protocol-view.js';
 import type { Prose } from '../../ui/text/language.js';
 import { defineProse } from '../../ui/text/prose.js';
 import type { Stage } from '../stage/stage.js';
@@ -75,8 +74,8 @@ type LessonProse = {
   readonly summary: string;
   /** The paper and section that the lesson is based on. */
   readonly source: string;
-  /** What to try in the free play that follows the last step. */
-  readonly suggestion: string;
+  /** The one sentence to remember. It follows the experiment, whose outcome it may give away. */
+  readonly takeaway: string;
   /** Textbook terms for the index in the table of contents, by the name of the step that shows them. */
   readonly keyTerms: { readonly [step: string]: readonly string[] };
   /** The text of each step, with placeholders such as `{leader}`. */
@@ -129,10 +128,6 @@ type LessonScript<Text extends LessonText, Types extends LessonFacts, Name exten
   readonly simulatedNodeCount?: number;
   /** Sorts voters by their roles, if those do not follow their positions. Simulations reuse names in this order. */
   readonly rankVoters?: (voters: readonly string[]) => readonly string[];
-  /** The protocol's options for free play, if its suggestion needs other ones than the playground's. */
-  readonly freePlayOptions?: object;
-  /** Returns a table that free play draws in place of the logs, or undefined to draw the logs. */
-  readonly drawFreePlayTable?: (run: DisplayedRun) => Panel | undefined;
   readonly code: CodeReference;
   /** The steps in order. There are at most ten, and the last one concludes the lesson. */
   readonly steps: { readonly [Each in Name]: Step<NoInfer<FactsOf<Types, Each>>> };

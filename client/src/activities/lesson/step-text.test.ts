@@ -1,7 +1,9 @@
 import { afterEach, expect, it } from 'vitest';
 import { findLesson } from '../../course/curriculum.js';
 import { enableRedaction } from '../../ui/redaction/redact.js';
-import { fillTemplate, getStepText } from './step-text.js';
+import { lessonLanguage } from '../../ui/text/example-values.js';
+import { markUpNodeName, parseSentenceMarkup } from '../../ui/text/sentence.js';
+import { fillTemplate, getStepText, markUpExampleValues } from './step-text.js';
 
 afterEach(() => enableRedaction(() => undefined));
 
@@ -30,6 +32,16 @@ it('expands neither unknown placeholders nor those in a student’s name', () =>
   expect(fillTemplate('{constructor} {a} {b}', { a: '{b}', b: ['x', 'y'] })).toBe(
     '{constructor} {b} x and y',
   );
+});
+
+it.each([
+  ['en', `${markUpNodeName('tea')} has pizza, instead of a team’s red soup.`, ['pizza', 'soup']],
+  ['ko', '피자가 녹차로 바뀝니다.', ['피자', '녹차']],
+] as const)('marks up the example values in a text, and no name or other word (%s)', (code, text, values) => {
+  lessonLanguage.value = code;
+  const quoted = parseSentenceMarkup(markUpExampleValues(text)).filter(({ kind }) => kind === 'quote');
+  lessonLanguage.value = undefined;
+  expect(quoted.map((piece) => piece.text)).toEqual(values);
 });
 
 it('limits the length of a text that repeats a large fact', () => {

@@ -2,9 +2,10 @@ import { getOwn } from '@quorate/protocols/core';
 import { createContext } from 'preact';
 import type { LessonWording, RoomInfo } from '../../api/types.js';
 import { quoteUserText, redact } from '../../ui/redaction/redact.js';
+import { exampleValues } from '../../ui/text/example-values.js';
 import { appendKoreanParticle, particlePairs } from '../../ui/text/josa.js';
 import { language } from '../../ui/text/language.js';
-import { markUpNodeName, stripMarkup } from '../../ui/text/sentence.js';
+import { markUpNodeName, markUpUserText, parseSentenceMarkup, stripMarkup } from '../../ui/text/sentence.js';
 import type { Facts, Lesson, Scene, StepText } from './lesson.js';
 import { playerText } from './text.js';
 
@@ -33,6 +34,24 @@ export function markUpFacts(facts: Facts, findName: FindNodeName): Facts {
     const name = findName(value);
     return name === undefined ? quoteUserText(value) : markUpNodeName(name);
   });
+}
+
+/** Marks up the dishes that a text names without a placeholder. The other example values are also ordinary words. */
+export function markUpExampleValues(text: string): string {
+  const { pizza, tea, soup, rice, bulgogi, kimbap } = exampleValues.value;
+  // A Korean particle may follow a value directly.
+  const dish = new RegExp(
+    `(?<!\\p{L})(?:${[pizza, tea, soup, rice, bulgogi, kimbap].join('|')})(?![a-z])`,
+    'gu',
+  );
+  const markUp = {
+    plain: (words: string) => words.replace(dish, markUpUserText),
+    name: markUpNodeName,
+    quote: markUpUserText,
+  };
+  return parseSentenceMarkup(text)
+    .map((piece) => markUp[piece.kind](piece.text))
+    .join('');
 }
 
 /** Applies `map` to every string in the facts. */

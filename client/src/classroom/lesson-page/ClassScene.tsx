@@ -70,7 +70,6 @@ function StepScene({ lesson, scene, experiment, controls, isLate }: StepProps) {
   return (
     <SceneView
       headline={isRunning ? (question ?? text.running) : headline}
-      showsTime={false}
       figure={snapshot}
       controls={controls}
       experiment={experiment}

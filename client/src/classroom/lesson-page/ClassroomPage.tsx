@@ -1,5 +1,6 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { playerText } from '../../activities/lesson/text.js';
+import type { ExperimentSession } from '../../activities/lesson/experiment-session.js';
+import { PlaygroundLink, Takeaway } from '../../activities/lesson/views/Ending.js';
 import { ExperimentView, TrialList } from '../../activities/lesson/views/ExperimentView.js';
 import { LessonLayout } from '../../activities/lesson/views/LessonLayout.js';
 import {
@@ -10,7 +11,6 @@ import {
 } from '../../activities/lesson/views/StepView.js';
 import { ErrorBoundary } from '../../ui/ErrorBoundary.js';
 import { isMobileDevice } from '../../ui/platform/device.js';
-import { formatRoute } from '../../ui/platform/routes.js';
 import { lessonLanguage } from '../../ui/text/example-values.js';
 import { languageCodes } from '../../ui/text/language.js';
 import { useStores } from '../../workbench/stores/index.js';
@@ -35,6 +35,7 @@ import { InviteBack, LessonNotices, TaskPrompt } from './LessonNotices.js';
 import { LessonPoll, LessonPollResult, PollProgress } from './LessonPoll.js';
 import { useClassExperiment } from './use-simulations.js';
 import './classroom.css';
+import '../../activities/lesson/views/step.css';
 import type { Signal } from '@preact/signals';
 import { Menu } from '../../ui/Menu.js';
 import { ActionButton } from '../../workbench/actions/action.js';
@@ -122,7 +123,7 @@ function TabLesson({ lesson }: Props) {
       }
       buttons={
         (isTeacher(room) || lesson.group !== undefined) && (
-          <LessonButtons lesson={lesson} isTrialPlaying={experiment?.isPlaying === true} />
+          <LessonButtons lesson={lesson} experiment={experiment} />
         )
       }
     >
@@ -137,6 +138,10 @@ function TabLesson({ lesson }: Props) {
       )}
       <LessonPoll lesson={shown} />
       {experiment !== null && <ExperimentView {...{ experiment, controls }} />}
+      {/* Only those who may skip the experiment can read ahead. */}
+      {experiment !== null && (experiment.isTried || controls !== null) && (
+        <Takeaway lesson={entry.lesson} isOpen={experiment.isTried} />
+      )}
     </LessonLayout>
   );
 }
@@ -159,6 +164,7 @@ function ProjectorLesson({ lesson }: Props) {
         ) : (
           <LessonPollResult lesson={shown} />
         )}
+        {experiment?.isTried === true && <Takeaway lesson={entry.lesson} isOpen />}
         <LessonPoll lesson={shown} />
         <TaskPrompt lesson={lesson} />
         <LessonNotices lesson={lesson} />
@@ -176,18 +182,14 @@ function ProjectorLesson({ lesson }: Props) {
   );
 }
 
-/** Cites the lesson's source, and links to its free play. */
+/** Links to a playground, and cites the lesson's source. */
 function ConclusionFooter({ lesson: { entry } }: Props) {
   return (
-    <>
-      <p class="muted">{entry.lesson.text.value.source}</p>
+    <div class="lesson-sources">
       {/* The link opens a new tab, so that this one stays in the room. A phone would suspend it. */}
-      {!isMobileDevice() && (
-        <a class="button" href={formatRoute('freePlay', { lesson: entry.id })} target="_blank" rel="noopener">
-          {playerText.value.freePlay}
-        </a>
-      )}
-    </>
+      {!isMobileDevice() && <PlaygroundLink lesson={entry.lesson} target="_blank" />}
+      <p class="muted">{entry.lesson.text.value.source}</p>
+    </div>
   );
 }
 
@@ -221,10 +223,10 @@ function OwnNodeHint({ lesson: { scene, isSimulated } }: { readonly lesson: Clas
 /** Time for which a group waits for every member's answer, in ms. */
 const answerTimeMs = 30_000;
 
-type LessonButtonsProps = { readonly lesson: ClassLesson; readonly isTrialPlaying: boolean };
+type LessonButtonsProps = { readonly lesson: ClassLesson; readonly experiment: ExperimentSession | null };
 
 /** The buttons of a class's teachers, or of a group's members. */
-function LessonButtons({ lesson, isTrialPlaying }: LessonButtonsProps) {
+function LessonButtons({ lesson, experiment }: LessonButtonsProps) {
   const stores = useStores();
   const text = classroomText.value;
   const isLed = lesson.group === undefined;
@@ -232,11 +234,12 @@ function LessonButtons({ lesson, isTrialPlaying }: LessonButtonsProps) {
     isLed && lesson.status === 'waiting' && isLastStep(getShownLesson(lesson))
       ? createContinueAction(stores)
       : undefined;
+  const primary = planned ?? createPrimaryAction(stores, lesson);
   const revision = lesson.group?.revision;
   const firstRevision = useRef(revision);
   useFlag(hasJustAdvanced, revision !== firstRevision.current, minPressIntervalMs, revision);
   useFlag(isPollRecent, !isLed && isPollOpen(lesson), answerTimeMs, lesson.scene?.step);
-  useFlag(isGroupTrialPlaying, !isLed && isTrialPlaying);
+  useFlag(isGroupTrialPlaying, !isLed && experiment?.isPlaying === true);
   return (
     <>
       {isTeaching(stores, lesson) && <PollProgress lesson={getShownLesson(lesson)} />}
@@ -249,10 +252,10 @@ function LessonButtons({ lesson, isTrialPlaying }: LessonButtonsProps) {
       <ActionButton action={createBackAction(lesson)} />
       {!isLed && isLastStep(getShownLesson(lesson)) && (
         <p class="lesson-finished" role="status">
-          {lesson.view?.trial ? text.finished : text.tryExperiment}
+          {experiment?.isTried ? text.finished : text.tryExperiment}
         </p>
       )}
-      <ActionButton action={planned ?? createPrimaryAction(stores, lesson)} />
+      <ActionButton action={experiment?.isTried === false ? { ...primary, kind: () => 'plain' } : primary} />
     </>
   );
 }

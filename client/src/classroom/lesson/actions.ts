@@ -292,8 +292,7 @@ export function createPrimaryAction(stores: Stores, lesson: ClassLesson): Action
   const { lessons } = getCurriculum();
   const following = lessons[lessons.indexOf(lesson.entry) + 1];
   const action = following && createStartAction(following, () => playerText.value.nextLesson);
-  const kind = lesson.view?.trial === undefined ? 'plain' : 'main';
-  return { ...(action ?? chooseLesson), kind: () => kind, disabledReason: getBusyReason };
+  return { ...(action ?? chooseLesson), kind: () => 'main', disabledReason: getBusyReason };
 }
 
 function createNextAction(lesson: ClassLesson): Action {

@@ -85,23 +85,6 @@ export function layOutCluster(count: number, panel: Box, maxRowCount: number): C
   return arrange(count, area, smallest);
 }
 
-/** Reorders boxes to minimize the sum of their squared distances from the given points. */
-export function matchPlaces(boxes: readonly Box[], given: readonly Point[]): readonly Box[] {
-  const pairs = boxes.map((box, i) => ({ box, wanted: given[i] ?? getCentre(box) }));
-  const measure = (box: Box, { x, y }: Point): number => {
-    const centre = getCentre(box);
-    return (centre.x - x) ** 2 + (centre.y - y) ** 2;
-  };
-  for (let pass = 0; pass < pairs.length; pass += 1)
-    for (const a of pairs)
-      for (const b of pairs) {
-        const current = measure(a.box, a.wanted) + measure(b.box, b.wanted);
-        const swapped = measure(b.box, a.wanted) + measure(a.box, b.wanted);
-        if (swapped < current) [a.box, b.box] = [b.box, a.box];
-      }
-  return pairs.map(({ box }) => box);
-}
-
 function arrange(count: number, area: Box, level: DetailLevel): ClusterLayout {
   const { width, height, rowCount } = level;
   const range = { width: area.width - width, height: area.height - height };

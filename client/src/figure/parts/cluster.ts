@@ -1,4 +1,4 @@
-import type { Panel, Places } from '../figure.js';
+import type { Panel } from '../figure.js';
 import {
   type Box,
   centreBox,
@@ -12,7 +12,7 @@ import {
 import { figureText } from '../text.js';
 import type { Actor } from './actor.js';
 import { drawCard, drawClient, drawMark, measureClient } from './card.js';
-import { type ClusterLayout, layOutCluster, matchPlaces } from './cluster-layout.js';
+import { type ClusterLayout, layOutCluster } from './cluster-layout.js';
 import type { Detail } from './details.js';
 import { drawTraffic, type PlacedActor, type Traffic } from './traffic.js';
 
@@ -25,8 +25,6 @@ export type ClusterActor = Omit<Actor, 'details'> & {
 
 export type ClusterSpec = Pick<Traffic, 'arrows' | 'links'> & {
   readonly actors: readonly ClusterActor[];
-  /** Where the actors were drawn before. If it includes them all, each takes a nearby place. */
-  readonly places?: Places | undefined;
   /** Gives the value a row of its own if there is space, because no log repeats it. */
   readonly hasValueRow?: boolean;
 };
@@ -35,15 +33,11 @@ export type ClusterSpec = Pick<Traffic, 'arrows' | 'links'> & {
 const touchSize = 44;
 
 /** Returns a panel that places any number of nodes itself, and drops detail until they fit. */
-export function cluster({ actors, places, hasValueRow, ...traffic }: ClusterSpec): Panel {
+export function cluster({ actors, hasValueRow, ...traffic }: ClusterSpec): Panel {
   const draw = (panel: Box) => {
     const layout = layOutCluster(actors.length, panel, hasValueRow ? 3 : 2);
-    const given = actors
-      .flatMap(({ id }) => places?.get(id) ?? [])
-      .map(({ x, y }) => ({ x: panel.x + x * panel.width, y: panel.y + y * panel.height }));
-    const boxes = given.length === actors.length ? matchPlaces(layout.boxes, given) : layout.boxes;
     const placed = actors.flatMap((actor, i): PlacedActor | [] => {
-      const box = boxes[i];
+      const box = layout.boxes[i];
       if (box === undefined) return [];
       const otherNames = actors.flatMap((other) => (other === actor ? [] : other.name));
       const shapes = drawNode(actor, box, layout, otherNames, panel);

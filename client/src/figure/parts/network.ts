@@ -66,7 +66,6 @@ export function network(spec: Network): Panel {
     return drawTraffic({ arrows: listArrows(spec), links }, placed, box, background);
   };
   return {
-    places: new Map(spec.actors.map(({ id, x, y }) => [id, { x, y }])),
     minSize: spec.minSize ?? { width: 320, height: 224 },
     draw,
   };

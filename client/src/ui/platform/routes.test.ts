@@ -26,7 +26,7 @@ test.each([
     'lesson=gossip&step=4&choices=a-b.c.d-e&plan=2',
     { page: 'lesson', step: 4, choices: { a: 'b', d: 'e' }, plan: 2 },
   ],
-  ['playground/', 'lesson=gossip&open=playground', { page: 'freePlay', lesson: 'gossip' }],
+  ['playground/', 'tabs=3&protocol=zab', { page: 'playground', tabs: 3, protocol: 'zab' }],
   ['playground/', 'lesson=gossip&step=2&trial=0&figure=png', { page: 'figure', step: 2, trial: '0' }],
   [
     'playground/',

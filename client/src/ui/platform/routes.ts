@@ -88,8 +88,6 @@ const routes = {
     lang: optionalText,
   }),
   lab: define('playground/', { lab: text, round: optionalCount }),
-  /** The free play that follows a lesson. */
-  freePlay: define('playground/', { lesson: text, plan: optionalCount }, 'open=playground'),
   /** `plan` is the number of the class plan's item whose wording applies. */
   lesson: define('playground/', { lesson: text, step: ordinal, choices, plan: optionalCount }),
   /** `v` is the version of Quorate that made the link, because another version may replay it differently. */
@@ -110,10 +108,11 @@ const routes = {
   unsupported: define('playground/', {}, 'exercise', 'free', 'node', 'recorded', 'answers'),
   /** The simulator prints links with `seed`, and defines their other parameters in `parseSeedQuery`. */
   recording: define('playground/', {}, 'recording', 'seed'),
-  /** `play` is the assignment whose draft runs. */
+  /** `play` is the assignment whose draft runs. With `protocol`, that protocol starts at once. */
   playground: define('playground/', {
     tabs: v.pipe(text, v.transform(parseTabs)),
     play: optionalText,
+    protocol: optionalText,
     v: optionalText,
   }),
   /** A link to a challenge or to the homework checker of version 1. */

@@ -59,7 +59,7 @@ export function ActionBar({ lastButton }: Props) {
 }
 
 /** The buttons that submit a value through the user's own node. */
-export function SubmitButtons() {
+function SubmitButtons() {
   const stores = useStores();
   const { cluster, room, commands } = stores;
   const text = actionText.value;

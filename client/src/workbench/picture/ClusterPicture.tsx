@@ -1,8 +1,6 @@
-import { createContext } from 'preact';
-import { useContext, useLayoutEffect, useReducer } from 'preact/hooks';
+import { useLayoutEffect, useReducer } from 'preact/hooks';
 import type { Member } from '../../cluster/state/membership/member.js';
 import { FigureView } from '../../figure/FigureView.js';
-import type { Places } from '../../figure/figure.js';
 import type { TabButton } from '../../figure/parts/actor.js';
 import { foldConfigurations, type LogSource } from '../../figure/parts/cluster-logs.js';
 import type { SelectHandler } from '../../figure/ShapeView.js';
@@ -21,9 +19,6 @@ const preferredSize = { width: 440, height: 290 };
 /** Number of each log's newest entries that a screen reader gets. */
 const maxSpokenEntries = 12;
 
-/** Where a lesson drew the nodes, if they should stay close to those places. */
-export const NodePlaces = createContext<Places | undefined>(undefined);
-
 /** Draws the nodes and the messages between them. */
 export function NodesPicture({
   onSelect,
@@ -40,7 +35,6 @@ export function NodesPicture({
   // A finger could crash a friend's node by accident, so it opens the node's menu instead.
   const hasButtons = !useMediaQuery('(pointer: coarse)') && onSelect !== undefined && !picture.isStarting;
   const { panel, validForMs } = picture.drawNodes(
-    useContext(NodePlaces),
     (member) => listButtons?.(member) ?? (hasButtons ? listTabButtons(stores, member) : []),
   );
   const [, redraw] = useReducer((count: number) => count + 1, 0);

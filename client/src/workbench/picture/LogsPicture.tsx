@@ -1,6 +1,5 @@
 import { useMemo } from 'preact/hooks';
 import { FigureView, maxFontSizeRem } from '../../figure/FigureView.js';
-import type { Panel } from '../../figure/figure.js';
 import { measureOptionalHeight } from '../../figure/parts/cluster-logs.js';
 import { logRowHeight } from '../../figure/parts/logs.js';
 import { fontSize } from '../../figure/shapes.js';
@@ -19,11 +18,11 @@ export function formatSideHeight(height: number): string {
   return `clamp(${em}em, ${(100 * height) / sideFigureWidth}cqw, ${em * maxFontSizeRem}rem)`;
 }
 
-/** Draws the nodes' logs, or the given table in their place. */
-export function LogsPicture({ table }: { readonly table?: Panel | undefined }) {
+/** Draws the nodes' logs. */
+export function LogsPicture() {
   const picture = useSharedPicture();
-  const panel = table ?? picture.drawLogs();
-  const rowCount = table === undefined ? picture.rows.length : 0;
+  const panel = picture.drawLogs();
+  const rowCount = picture.rows.length;
   const height = panel.minSize.height + 1;
   const roomyHeight = height + measureOptionalHeight(rowCount);
   const preferredSize = useMemo(() => ({ width: sideFigureWidth, height: roomyHeight }), [roomyHeight]);
@@ -46,7 +45,7 @@ export function LogsPicture({ table }: { readonly table?: Panel | undefined }) {
       {...(mayScroll && { role: 'group', tabIndex: 0, 'aria-label': label })}
     >
       <div aria-hidden="true">{figure}</div>
-      {table === undefined && <ProgressDescription rows={picture.rows} />}
+      <ProgressDescription rows={picture.rows} />
     </div>
   );
 }

@@ -7,7 +7,7 @@ import type { NodeInfo } from '../../api/types.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
 import type { Member } from '../../cluster/state/membership/member.js';
 import { emptyViewState, type TrackedMessage } from '../../cluster/state/view-state/state.js';
-import type { Panel, Places } from '../../figure/figure.js';
+import type { Panel } from '../../figure/figure.js';
 import type { TabButton } from '../../figure/parts/actor.js';
 import { type ClusterActor, cluster as clusterPanel } from '../../figure/parts/cluster.js';
 import { clusterLogs, type LogSource, markConflicts } from '../../figure/parts/cluster-logs.js';
@@ -105,7 +105,7 @@ export function getPicture(stores: Stores, starting?: readonly Member[]) {
     rows,
     toArrow: (message: TrackedMessage) => toArrow(message, { ...source, findPendingValue: () => undefined }),
     /** Returns the nodes and messages, and the real time in ms after which they change without any event. */
-    drawNodes(places?: Places, listButtons?: (member: Member) => readonly TabButton[]) {
+    drawNodes(listButtons?: (member: Member) => readonly TabButton[]) {
       const ids = actors.map(({ id }) => id);
       const { arrows, untilMs } = listArrows(
         source,
@@ -120,7 +120,7 @@ export function getPicture(stores: Stores, starting?: readonly Member[]) {
       }));
       return {
         arrows,
-        panel: clusterPanel({ actors: drawn, places, arrows: [...oneWay, ...arrows], links }),
+        panel: clusterPanel({ actors: drawn, arrows: [...oneWay, ...arrows], links }),
         validForMs: isLive ? (untilMs - source.clusterMs) / state.clock.speed : Number.POSITIVE_INFINITY,
       };
     },

@@ -1,13 +1,14 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
-import { Sentence } from '../../../ui/Sentence.js';
 import { stripMarkup } from '../../../ui/text/sentence.js';
 import { useCommands } from '../../../workbench/stores/index.js';
 import type { ExperimentSession } from '../experiment-session.js';
 import type { ExperimentValue } from '../lesson.js';
 import { hasNode } from '../node-set.js';
+import { markUpExampleValues } from '../step-text.js';
 import { playerText } from '../text.js';
+import { ColouredSentence } from './StepView.js';
 import './experiment.css';
 
 export type ExperimentControls = {
@@ -44,7 +45,6 @@ export function ExperimentView({ experiment, controls, children }: Props) {
   const chosen = experiment.chosen.value;
   const Control = controlViews[definition.control];
   const isSet = chosen !== undefined || definition.control !== 'target';
-  const runLabel = chosen === undefined ? text.runTrial : text.runAgain;
   const isShared = controls?.isShared === true;
   const disabledReason = isShared && isPlaying ? text.sharedTrial : null;
   return (
@@ -58,16 +58,29 @@ export function ExperimentView({ experiment, controls, children }: Props) {
         {controls === null && !isSet && (
           <p>{stripMarkup(definition.values.map((each) => experiment.formatValue(each)).join(' | '))}</p>
         )}
-        {controls !== null && (
-          <Button onClick={() => (isPlaying ? controls.skip() : controls.choose(value))}>
-            {isPlaying ? text.skip : runLabel}
-          </Button>
-        )}
+        {controls !== null && <RunButton {...{ experiment, controls }} />}
       </div>
       {isShared && <small class="muted">{disabledReason ?? text.sharedChoice}</small>}
       {children}
     </div>
   );
+}
+
+/** Leads from the first value to a second one. Until that has been tried, it is the page's main button. */
+function RunButton({ experiment, controls }: Pick<ControlProps, 'experiment' | 'controls'>) {
+  const text = playerText.value;
+  const { definition, value, isPlaying, isTried } = experiment;
+  const [first, second = first] = definition.values;
+  const run = (label: string, chosen: ExperimentValue) => (
+    <Button kind={isTried ? 'plain' : 'main'} onClick={() => controls.choose(chosen)}>
+      {label}
+    </Button>
+  );
+  if (isPlaying) return <Button onClick={() => controls.skip()}>{text.skip}</Button>;
+  if (isTried || value !== first) return run(text.runAgain, value);
+  // The lesson's steps have already shown the run with the rule switched on.
+  if (definition.control === 'rule') return run(text.switchOff, second);
+  return experiment.chosen.value === undefined ? run(text.runTrial, first) : run(text.tryAnother, second);
 }
 
 function Setting({ label, value }: { readonly label: string; readonly value: string }) {
@@ -183,7 +196,7 @@ export function TrialList({ experiment, controls }: Props) {
           <li key={value}>
             <span>{stripMarkup(experiment.formatValue(value))}</span>{' '}
             <strong class={isViolation ? 'trial-violation' : ''}>
-              <Sentence text={summary} />
+              <ColouredSentence text={markUpExampleValues(summary)} />
             </strong>
           </li>
         ))}

@@ -86,7 +86,7 @@ function chooseScrollTop(isPlaying: boolean): number {
     const box = document.querySelector(selector)?.getBoundingClientRect();
     return box?.height ? scrollY + box[edge] : 0;
   };
-  const scene = document.querySelector<HTMLElement>('.scene, .free-scene');
+  const scene = document.querySelector<HTMLElement>('.scene');
   if (scene === null) return 0;
   const isPinned = getComputedStyle(scene).position === 'sticky';
   const start = measure('.step-scroller', 'top') - scene.offsetHeight;

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { useContext, useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { formatRoute } from '../../../ui/platform/routes.js';
@@ -10,11 +11,13 @@ import type { CodeReference, Scene } from '../lesson.js';
 import { extractFunction } from '../lesson.js';
 import type { LessonSession } from '../lesson-session.js';
 import { playerText } from '../text.js';
+import { PlaygroundLink, Takeaway } from './Ending.js';
 import { type ExperimentControls, ExperimentView, TrialList } from './ExperimentView.js';
 import { LessonBar, LessonLayout, useIsUpright } from './LessonLayout.js';
 import { SceneView } from './SceneView.js';
 import { LessonHeading, PredictionFeedback, StepBody, StepQuestion, useStepText } from './StepView.js';
 import './lesson-page.css';
+import './step.css';
 import { openExportDialog } from '../../../workbench/figure-export/ExportDialog.js';
 import { figureExportText } from '../../../workbench/text.js';
 import { describeStepFigure } from '../step-figure.js';
@@ -25,8 +28,13 @@ type Props = {
   readonly actions: LessonActions;
 };
 
+type PageProps = Props & {
+  /** The link that leads on from the last step. */
+  readonly nextLink: ComponentChildren;
+};
+
 /** The page on which a learner takes a lesson alone: one step's text beside the simulated cluster. */
-export function LessonPage({ session, actions }: Props) {
+export function LessonPage({ session, actions, nextLink }: PageProps) {
   const commands = useCommands();
   const { entry } = session;
   const { lesson } = entry;
@@ -42,7 +50,6 @@ export function LessonPage({ session, actions }: Props) {
   const choices = session.choices.value;
   const prediction = upcoming === undefined ? choices[previous?.step ?? ''] : undefined;
   const step = scenes.length + Number(isRunning);
-  const isUntried = experiment?.outcomes.length === 0;
   const controls: ExperimentControls = {
     isPrivate: true,
     choose: (value) => commands.act(async () => experiment?.choose(value)),
@@ -70,7 +77,12 @@ export function LessonPage({ session, actions }: Props) {
         buttons={
           <>
             <ActionButton action={actions.back} />
-            <ActionButton action={isUntried ? { ...actions.next, kind: () => 'plain' } : actions.next} />
+            <ActionButton action={actions.next} />
+            {experiment !== null && (
+              <div class="lesson-exit" data-due={experiment.isTried}>
+                {nextLink}
+              </div>
+            )}
           </>
         }
       >
@@ -86,7 +98,10 @@ export function LessonPage({ session, actions }: Props) {
             onChoose={isRunning ? null : (choice) => session.choose(scene.step, choice)}
           />
         ) : (
-          <ExperimentView {...{ experiment, controls }} />
+          <>
+            <ExperimentView {...{ experiment, controls }} />
+            <Takeaway lesson={lesson} isOpen={experiment.isTried} />
+          </>
         )}
       </LessonLayout>
     </>
@@ -131,22 +146,19 @@ function SoloScene({ session, actions, scene, experiment, controls }: SceneProps
   );
 }
 
-/** Cites the lesson's paper, and links to its code and its programming assignment. */
+/** Links to the lesson's programming assignment, a playground and its code, and cites its paper. */
 function Sources({ entry: { lesson, assignment } }: Pick<LessonSession, 'entry'>) {
   return (
-    <p class="muted">
-      {lesson.text.value.source}
-      <br />
-      <CodeButton code={lesson.code} />
+    <div class="lesson-sources">
       {assignment !== undefined && (
-        <>
-          {' · '}
-          <a class="code-link" href={formatRoute('editor', { assignment })}>
-            {playerText.value.writeIt}
-          </a>
-        </>
+        <a class="lesson-link" href={formatRoute('editor', { assignment })}>
+          {playerText.value.writeIt}
+        </a>
       )}
-    </p>
+      <PlaygroundLink lesson={lesson} />
+      <CodeButton code={lesson.code} />
+      <p class="muted">{lesson.text.value.source}</p>
+    </div>
   );
 }
 
@@ -164,7 +176,7 @@ function CodeButton({ code }: { readonly code: CodeReference }) {
   };
   return (
     <>
-      <button type="button" class="code-link" onClick={() => commands.act(load)}>
+      <button type="button" class="lesson-link" onClick={() => commands.act(load)}>
         {playerText.value.showCode}
       </button>
       <dialog ref={dialog} class="panel code-dialog" aria-label={code.path} onClose={() => setSource(null)}>

@@ -2,13 +2,14 @@ import { FigureView } from '../../../figure/FigureView.js';
 import { estimateWidth } from '../../../figure/shapes.js';
 import { Button } from '../../../ui/Button.js';
 import { PauseIcon, PlayIcon } from '../../../ui/icons.js';
-import { Sentence } from '../../../ui/Sentence.js';
-import { formatNumber, stripMarkup } from '../../../ui/text/sentence.js';
+import { stripMarkup } from '../../../ui/text/sentence.js';
 import type { ExperimentSession } from '../experiment-session.js';
 import type { FramePlayer } from '../frame.js';
+import { markUpExampleValues } from '../step-text.js';
 import { playerText } from '../text.js';
 import type { ShownFigure } from '../use-snapshot.js';
 import type { ExperimentControls } from './ExperimentView.js';
+import { ColouredSentence } from './StepView.js';
 import './scene.css';
 
 /** The width up to which a headline keeps its fixed row, in the units of a figure. A class plan's may be wider. */
@@ -30,13 +31,11 @@ type Props = {
   readonly note?: string | undefined;
   /** Whether the figure is incomplete or out of date. */
   readonly isBusy?: boolean;
-  /** Whether to show the cluster time. The pages of a class would each show a different one. */
-  readonly showsTime?: boolean;
 };
 
 /** Shows a headline and a figure. */
 export function SceneView(props: Props) {
-  const { headline, experiment, player, note, isBusy, showsTime = true } = props;
+  const { headline, experiment, player, note, isBusy } = props;
   const text = playerText.value;
   const figure = experiment?.figure ?? props.figure;
   const warning = figure?.warning;
@@ -51,7 +50,7 @@ export function SceneView(props: Props) {
       data-running={figure?.isRunning}
     >
       <h2 class={`scene-title ${outcome?.isViolation === true ? 'violated' : ''}`} aria-live="polite">
-        <Sentence text={title} />
+        <ColouredSentence text={markUpExampleValues(title)} />
       </h2>
       <FigureView
         getFigure={() => figure?.draw(figure.run) ?? null}
@@ -68,11 +67,6 @@ export function SceneView(props: Props) {
         )}
         {warning !== undefined && <strong class="scene-warning">{warning}</strong>}
         {note !== undefined && <strong>{note}</strong>}
-        {showsTime && figure !== null && (
-          <span class="scene-time" title={text.clusterTime}>
-            t = {formatNumber(Math.max(0, figure.run.nowMs))} ms
-          </span>
-        )}
       </div>
     </div>
   );

@@ -1,6 +1,7 @@
 import { getOwn } from '@quorate/protocols/core';
 import { useContext } from 'preact/hooks';
 import { Sentence } from '../../../ui/Sentence.js';
+import { colourValue } from '../../../workbench/colour-value.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
@@ -17,6 +18,11 @@ export function useStepText(lesson: Lesson): (scene: Scene) => StepText {
     roster.tab(id) ? roster.nameOf(id) : getTabs(room).find((tab) => tab.id === id)?.name;
   const wording = useContext(RehearsedWording) ?? getRoomWording(getRoomInfo(room));
   return (scene) => getStepText(lesson, scene, findName, wording);
+}
+
+/** Renders a sentence in which each value has the colour that it has in the figure. */
+export function ColouredSentence({ text }: { readonly text: string }) {
+  return <Sentence text={text} quote={colourValue} />;
 }
 
 /** Shows a lesson's place in the course, its title and the current step's number. */
@@ -76,7 +82,7 @@ export function StepQuestion({ text: { question, choices = {} }, chosen, onChoos
           <button key={id} type="button" aria-pressed={id === chosen} onClick={() => onChoose?.(id)}>
             <kbd>{getChoiceLetter(i)}</kbd>
             <span>
-              <Sentence text={label} />
+              <ColouredSentence text={label} />
             </span>
           </button>
         ))}
@@ -115,14 +121,14 @@ export function ChoiceReply(props: {
   return (
     <div class={`prediction-feedback ${isCorrect ? 'correct' : ''}`}>
       <small>
-        <Sentence text={formatCaption(choice.label)} />
+        <ColouredSentence text={formatCaption(choice.label)} />
       </small>
       <p>
-        <strong>{isCorrect ? text.correct : text.incorrect}</strong> <Sentence text={choice.reply} />
+        <strong>{isCorrect ? text.correct : text.incorrect}</strong> <ColouredSentence text={choice.reply} />
       </p>
       {correction !== undefined && (
         <strong>
-          <Sentence text={text.rightAnswer(correction.label)} />
+          <ColouredSentence text={text.rightAnswer(correction.label)} />
         </strong>
       )}
     </div>

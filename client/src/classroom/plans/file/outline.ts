@@ -97,7 +97,7 @@ function getCatalogue() {
     id,
     isLab: false,
     title: lesson.text.value.title,
-    wording: { ...toWording(lesson.text.value.steps), suggestion: lesson.text.value.suggestion },
+    wording: { ...toWording(lesson.text.value.steps), takeaway: lesson.text.value.takeaway },
   }));
   const labEntries = Object.entries(getCurriculum().labs).map(([id, lab]) => ({
     id,

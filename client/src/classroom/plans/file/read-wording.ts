@@ -31,8 +31,8 @@ export function readWording(
 ): LessonWording {
   const text = planFileText.value;
   const steps = Object.entries(lesson.steps);
-  // A lesson's own file ends with its suggestion for free play, which a class does not see.
-  const shown = content.filter((block) => !builtIn.some((each) => each.wording['suggestion'] === block.text));
+  // A lesson's own file ends with its takeaway, which is not part of a step.
+  const shown = content.filter((block) => !builtIn.some((each) => each.wording['takeaway'] === block.text));
   const { intro, sections } = splitSections(shown, ({ level }) => level === 3);
   const wording: Record<string, string> = {};
   checkNotes(intro, report);

@@ -1,13 +1,9 @@
 import type { NodeId } from '@quorate/protocols/core';
-import type { Figure, Panel } from '../../../figure/figure.js';
+import type { Figure } from '../../../figure/figure.js';
 import { type BarRow, bars, type Span } from '../../../figure/parts/bars.js';
-import { clusterLogs } from '../../../figure/parts/cluster-logs.js';
-import type { LogCell } from '../../../figure/parts/logs.js';
 import { network } from '../../../figure/parts/network.js';
 import { keepLatest, type TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
-import type { DisplayedRun } from '../../../protocols/protocol-view.js';
-import { getSuspects } from '../../../protocols/reliable/view.js';
 import { text } from './text.js';
 
 /** Length of the time axis. */
@@ -93,23 +89,4 @@ function describeRow(run: TracedRun, observer: NodeId, node: NodeId, ticks: read
     spans,
     ticks: ticks.slice(-maxMarks),
   };
-}
-
-/** Draws whom each node suspects, with a row per failure detector. Returns undefined once there are deliveries to show. */
-export function drawSuspicions({ state, quorum: { voters }, nameOf, self }: DisplayedRun): Panel | undefined {
-  if (state.narration.broadcasts.size > 0) return undefined;
-  const labels = text.value.figure;
-  const rows = voters.map((observer) => {
-    const node = state.nodes.get(observer);
-    const isCrashed = node?.nodeState === 'crashed';
-    const cells = voters.map((peer): LogCell => {
-      if (isCrashed || peer === observer) return {};
-      return getSuspects(node?.observation).includes(peer)
-        ? { text: labels.suspects, tone: 'fault', isCommitted: true }
-        : { text: labels.trusts, tone: 'muted', isCommitted: true };
-    });
-    const getCell = (index: number) => cells[index - 1] ?? {};
-    return { name: nameOf(observer), isSelf: observer === self, isCrashed, length: cells.length, getCell };
-  });
-  return clusterLogs({ rows, heading: labels.detector, columns: voters.map(nameOf) });
 }

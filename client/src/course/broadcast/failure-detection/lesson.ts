@@ -6,7 +6,7 @@ import type { Stage } from '../../../activities/stage/stage.js';
 import { startRun } from '../../../activities/stage/start.js';
 import { textbookReliableBroadcast, untilStarted, untilSuspected } from '../set-up.js';
 import prose from './en.md';
-import { drawDetector, drawSuspicions } from './figures.js';
+import { drawDetector } from './figures.js';
 import { type Detection, text } from './text.js';
 
 const heartbeatMs = 50;
@@ -45,8 +45,6 @@ export const failureDetection = defineLesson({
   prose,
   text,
   nodeCount: 4,
-  freePlayOptions: { detector: createDetectorOptions(timeoutMs) },
-  drawFreePlayTable: drawSuspicions,
   code: {
     path: 'shared/protocols/src/detector/suspicion.ts',
     functionName: 'shouldSuspect',

@@ -16,8 +16,6 @@ export const failureDetectionLesson: typeof text.value = {
     delay: (ms) => `지연\n+${ms}ms`,
     timeout: (ms) => `타임아웃 ${ms}ms`,
     heartbeatsOf: (name) => `${name}의 하트비트`,
-    trusts: '신뢰',
-    suspects: '의심',
     trusted: '신뢰',
     trustedAgain: '의심 풀림',
     suspected: '의심',

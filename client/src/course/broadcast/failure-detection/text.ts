@@ -24,8 +24,6 @@ export const text = defineText('failureDetectionLesson', {
     delay: (ms: number) => `delay\n+${ms} ms`,
     timeout: (ms: number) => `timeout: ${ms} ms`,
     heartbeatsOf: (name: string) => `${name}’s heartbeats`,
-    trusts: 'trusts',
-    suspects: 'suspects',
     trusted: 'trusted',
     trustedAgain: 'trusted again',
     suspected: 'suspected',

@@ -21,7 +21,6 @@ export const acceptedValueSurvives = defineLesson({
   prose,
   text,
   nodeCount: 5,
-  freePlayOptions: { proposers: 2 },
   code: {
     path: 'shared/protocols/src/paxos/proposer.ts',
     functionName: 'onPromise',

@@ -14,7 +14,6 @@ export const choosingOneValue = defineLesson({
   prose,
   text,
   nodeCount: 5,
-  freePlayOptions: { proposers: 2 },
   code: {
     path: 'shared/protocols/src/paxos/acceptor.ts',
     functionName: 'onAccept',

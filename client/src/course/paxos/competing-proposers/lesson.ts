@@ -25,7 +25,6 @@ export const competingProposers = defineLesson({
   prose,
   text,
   nodeCount: 5,
-  freePlayOptions: { proposers: 2 },
   code: {
     path: 'shared/protocols/src/paxos/proposer.ts',
     functionName: 'onRefused',

@@ -1,0 +1,33 @@
+import { formatRoute } from '../../../ui/platform/routes.js';
+import { useCluster } from '../../../workbench/stores/index.js';
+import type { Lesson } from '../lesson.js';
+import { markUpExampleValues } from '../step-text.js';
+import { playerText } from '../text.js';
+import { ColouredSentence } from './StepView.js';
+import './step.css';
+
+/** Maximum number of nodes in the playground that a lesson links to. More would be too small to click on a phone. */
+const maxPlaygroundNodes = 8;
+
+/** Shows the sentence to remember. It is folded until `isOpen`, because it gives away the experiment's outcome. */
+export function Takeaway({ lesson, isOpen }: { readonly lesson: Lesson; readonly isOpen: boolean }) {
+  return (
+    <details class="takeaway" open={isOpen}>
+      <summary>{playerText.value.takeaway}</summary>
+      <p>
+        <ColouredSentence text={markUpExampleValues(lesson.text.value.takeaway)} />
+      </p>
+    </details>
+  );
+}
+
+/** Links to a playground that runs the lesson's protocol. The lesson's own options would suppress timeouts and retries. */
+export function PlaygroundLink({ lesson, target }: { readonly lesson: Lesson; readonly target?: '_blank' }) {
+  const { protocol } = useCluster().status.value;
+  const tabs = Math.min(maxPlaygroundNodes, lesson.simulatedNodeCount ?? lesson.nodeCount);
+  return (
+    <a class="lesson-link" href={formatRoute('playground', { tabs, protocol })} target={target}>
+      {playerText.value.openPlayground}
+    </a>
+  );
+}
