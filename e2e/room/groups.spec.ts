@@ -75,7 +75,7 @@ test('a group controls only its own cluster, and the teacher sees when it is stu
   for (const page of students.slice(4)) await page.close();
   const stuck = teacher.locator('.group-row.stuck');
   // A tab that closes before it can notify its peers counts as not responding at first.
-  await expect(stuck).toHaveText(/Group 2.*No quorum for (?=.*Oto)(?=.*Sam)/);
+  await expect(stuck).toHaveText(/Group 2.*No quorum for (?=.*Oto)(?=.*Sam)/, { timeout: 60_000 });
   await teacher.reload();
   await expect(stuck).toHaveText([/Group 2.*No quorum/]);
 });

@@ -120,6 +120,8 @@ export type GroupRunReport = {
   readonly id: string;
   readonly protocol: string;
   readonly voters: readonly string[];
+  /** Number of voters that a decision needs. */
+  readonly quorum: number;
   readonly leader: string | null;
   readonly epoch: number;
   readonly speed: number;
@@ -139,7 +141,14 @@ export type GroupRunReport = {
 
 /** A group's state, as one of its members reports it to the teacher. */
 export type GroupReport = {
-  readonly members: readonly { readonly id: string; readonly availability: NodeAvailability }[];
+  /** A member has `left` if they have pressed Leave. */
+  readonly members: readonly { readonly id: string; readonly availability: NodeAvailability | 'left' }[];
+  /** The spare nodes among the run's voters. A teacher's tab has no records of them. */
+  readonly spares: readonly {
+    readonly id: string;
+    readonly name: string;
+    readonly availability: NodeAvailability;
+  }[];
   readonly run: GroupRunReport | null;
   readonly lab: LabProgress | null;
   readonly lesson: GroupLessonProgress | null;
@@ -148,6 +157,7 @@ export type GroupReport = {
   readonly answers: readonly AnswerTally[];
   /** For how long each condition has held, in real ms. Null if it does not hold. */
   readonly durationsMs: {
+    /** Too few voters are up, or cut links separate them. In a lab, each goal counts from zero. */
     readonly noQuorum: number | null;
     /** A quorum is up, but no quorum follows the same leader. */
     readonly noLeader: number | null;
@@ -173,6 +183,8 @@ export type GroupInfo = Group & {
    * is in ms since the Unix epoch on this tab's clock.
    */
   readonly updatedAtMs: number;
+  /** When this tab first had a report of the group's current round or step, on the same clock. */
+  readonly roundStartedAtMs: number;
 };
 
 /**
@@ -182,7 +194,10 @@ export type GroupInfo = Group & {
 export interface GroupsApi {
   /** Returns the groups, ordered by number. */
   list(): readonly GroupInfo[];
-  /** Forms groups of the given size, or with the given members. Host and co-hosts only. */
+  /**
+   * Forms groups of the given size, or with the given members. Dealing includes the absent students who have a seat.
+   * Host and co-hosts only.
+   */
   split(how: number | readonly (readonly string[])[], options?: SeatingOptions): Promise<void>;
   /** Ends any group work and makes the room one cluster again. Host and co-hosts only. */
   merge(): Promise<void>;

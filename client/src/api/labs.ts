@@ -1,4 +1,4 @@
-import type { Facts } from './lessons.js';
+import type { Facts, GroupLessonProgress } from './lessons.js';
 
 /**
  * A player went absent, the set-up timed out, or the teacher moved the group. It names nobody, because a page cannot
@@ -81,6 +81,14 @@ export const initialProgress: LabProgress = {
   move: 0,
   verdicts: [],
 };
+
+/** Returns the round of a lab or the step of a lesson that a group is at, from 1. */
+export function getCurrentRound(group: {
+  readonly lab: LabProgress | null;
+  readonly lesson: GroupLessonProgress | null;
+}): number {
+  return group.lab?.round ?? group.lesson?.step ?? 1;
+}
 
 /** Identifies a step of a lab. The revision alone does not, because concurrent versions can have the same one. */
 export function identifyProgress({ revision, round, attemptId, phase, goal, run }: LabProgress): string {

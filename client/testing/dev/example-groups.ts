@@ -22,6 +22,7 @@ export function createExampleGroups(
     shown: false,
     isReporting: true,
     updatedAtMs: nowMs,
+    roundStartedAtMs: nowMs - ((i % 4) + 1) * 70_000,
     report: createReport(members, ((i + 3) % required.length) + 1, i % 7 === 1),
   }));
 }
@@ -31,11 +32,13 @@ function createReport(members: readonly string[], round: number, isStuck: boolea
   const verdicts = solved.map((each) => Object.keys(each.verdicts)[0] ?? null);
   return {
     members: members.map((id, i) => ({ id, availability: isStuck && i % 2 === 1 ? 'closed' : 'up' })),
+    spares: [],
     run: {
       ...{
         id: 'example',
         protocol: 'raft',
         voters: members,
+        quorum: 3,
         leader: null,
         epoch: round,
         speed: 1,

@@ -91,6 +91,8 @@ export type Goal<RoundFacts = Facts> = {
    * must conclude nothing from a missing event or a silent node. Without it, every player presses Continue.
    */
   check?(context: RoundContext<RoundFacts>): GoalResult<RoundFacts> | false;
+  /** Makes the teacher's overview flag a long loss of the quorum. A round with `needsQuorum` does that for every goal. */
+  readonly needsQuorum?: true;
   /** Prepares the cluster just before the goal is shown. It must be idempotent, because several pages may run it. */
   enter?(context: RoundContext<RoundFacts>): Promise<void>;
   /** Returns the sentence about a move that has not helped. It replaces the headline for as long as it is returned. */

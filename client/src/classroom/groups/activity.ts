@@ -53,14 +53,10 @@ export function describeActivity(activity: GroupActivity): ActivityDescription {
   }
 }
 
-type Progress = Pick<GroupReport, 'lab' | 'lesson'>;
-
-/** Returns the round of a lab or the step of a lesson that a group is at, from 1. */
-export function getCurrentRound({ lab, lesson }: Progress): number {
-  return lab?.round ?? lesson?.step ?? 1;
-}
-
-export function hasFinished(activity: GroupActivity, { lab, lesson }: Progress): boolean {
+export function hasFinished(
+  activity: GroupActivity,
+  { lab, lesson }: Pick<GroupReport, 'lab' | 'lesson'>,
+): boolean {
   if (activity.kind === 'lab') return lab?.phase === 'finished';
   return (
     activity.kind === 'lesson' && lesson !== null && lesson.step >= describeActivity(activity).rounds.length

@@ -1,3 +1,4 @@
+import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { formatNumber } from '../../ui/text/sentence.js';
 import type { groupLobbyText, groupResultsText, groupStatusText, groupsText, seatsText } from './text.js';
 
@@ -13,7 +14,7 @@ export const groups: typeof groupsText.value = {
   compare: '결과 비교',
   moveStudents: '학생 옮기기…',
   moveAll: '진도 맞추기',
-  moveAllIntro: '모든 그룹이 하던 것을 멈추고, 여기서 고른 곳부터 진행합니다.',
+  moveAllIntro: '모든 그룹이 하던 것을 멈추고, 아래에서 고른 라운드나 장면으로 이동합니다.',
   end: '활동 끝내기',
   endShort: '끝내기',
   endTitle: '모두 로비로 돌아갑니다. 응답과 결과는 수업 기록에 남습니다.',
@@ -25,7 +26,7 @@ export const groups: typeof groupsText.value = {
   calling: '선생님을 호출했습니다.',
   endCall: '호출 해제',
   project: '프로젝터에 띄우기',
-  duration: (minutes) => `${minutes}분쯤 잡으세요.`,
+  duration: (minutes) => `${minutes}분쯤 걸립니다.`,
   sheet: '교사용 지도안',
   labs: '실습',
   chooseNext: '다음 활동 고르기',
@@ -100,8 +101,12 @@ function formatDuration(ms: number): string {
   return ms < 60_000 ? `${Math.floor(ms / 1_000)}초째` : `${Math.floor(ms / 60_000)}분째`;
 }
 
+function subject(names: readonly string[]): string {
+  return appendKoreanParticle(names.join(', '), '이/가');
+}
+
 export const groupStatus: typeof groupStatusText.value = {
-  needHelp: (count) => `도움 필요 ${count}개`,
+  needHelp: (count) => `도움이 필요한 그룹 ${count}개`,
   nodesUp: (up, all) => `노드 ${all}개 중 ${up}개 동작 중`,
   roundsDone: (done, all) => `${all}개 중 ${done}개 완료`,
   unseated: (names) => `아직 그룹이 없는 학생: ${names}`,
@@ -110,7 +115,12 @@ export const groupStatus: typeof groupStatusText.value = {
   running: '실행 중',
   paused: '일시정지됨',
   finished: '완료',
-  spare: '예비 노드',
+  spare: (name) => (name === undefined ? '예비 노드' : `예비 노드 ${name}`),
+  withSpares: (names, spares) => `${names} + 예비 노드 ${spares}개`,
+  timeIn: {
+    lab: (ms) => `이번 라운드 ${formatDuration(ms)}`,
+    lesson: (ms) => `이번 장면 ${formatDuration(ms)}`,
+  },
   step: (step, steps, mistakes) =>
     `${steps}단계 중 ${step}단계${mistakes === 0 ? '' : `, 실수 ${mistakes}번`}`,
   answered: (count, all) => `${all}명 중 ${count}명 응답`,
@@ -122,32 +132,41 @@ export const groupStatus: typeof groupStatusText.value = {
   violated: '일치성 위반',
   equivocation: '모순된 메시지 감지',
   byzantine: (names) => `비잔틴 노드: ${names.join(', ')}`,
-  noReport: (ms) => `${formatDuration(ms)} 보고 없음`,
+  noReport: (ms) => `${formatDuration(ms)} 연결 끊김`,
   noneInRoom: '방에 연결된 그룹원이 없습니다',
   stillInRoom: (names) => `방에 남아 있는 학생: ${names.join(', ')}`,
-  calling: (ms) => `${formatDuration(ms)} 호출 중`,
+  calling: (ms) => `${formatDuration(ms)} 선생님을 부르는 중`,
   setback: (round) => `${round}라운드를 시작하지 못함`,
   noQuorum: (ms) => `${formatDuration(ms)} 정족수 미달`,
+  tooFew: (up, all, quorum) => `노드 ${all}개 중 ${up}개만 동작 중(${quorum}개 필요)`,
+  remedies: {
+    crashed: (name) => `${appendKoreanParticle(name, '을/를')} 재시작하라고 알려 주세요`,
+    closed: (name) => `${name}에게 탭을 다시 열라고 알려 주세요`,
+    silent: (name) => `${name}에게 휴대폰을 켜고 탭으로 돌아오라고 알려 주세요`,
+    cut: '끊어 둔 링크를 다시 연결하라고 알려 주세요',
+    newRun: '클러스터를 새로 시작하라고 알려 주세요',
+  },
   leaderless: {
     leader: {
       missing: (ms) => `${formatDuration(ms)} 리더 없음`,
-      stalled: (ms) => `${formatDuration(ms)} 리더 선출 지연`,
+      stalled: (ms) => `${formatDuration(ms)} 리더를 뽑지 못함`,
     },
     primary: {
       missing: (ms) => `${formatDuration(ms)} 프라이머리 없음`,
-      stalled: (ms) => `${formatDuration(ms)} 뷰 변경 지연`,
+      stalled: (ms) => `${formatDuration(ms)} 뷰 변경이 끝나지 않음`,
     },
   },
-  pending: (ms) => `${formatDuration(ms)} 요청 대기 중`,
-  stopped: (ms) => `${formatDuration(ms)} 중지됨`,
+  pending: (ms) => `${formatDuration(ms)} 요청이 커밋되지 않음`,
+  stopped: (ms) => `${formatDuration(ms)} 클러스터가 멈춰 있음`,
   stoppedWhy: '그룹원 누구나 클러스터를 재시작할 수 있습니다',
   faults: '그룹이 주입한 장애가 남아 있습니다',
   allUp: '노드는 모두 동작 중입니다',
   absent: {
-    closed: (names) => `탭 닫힘: ${names.join(', ')}`,
-    unlinked: (names) => `그룹에 연결되지 않음: ${names.join(', ')}`,
-    silent: (names) => `응답 없음: ${names.join(', ')}`,
-    crashed: (names) => `다운: ${names.join(', ')}`,
+    left: (names) => `${subject(names)} 방을 나갔습니다`,
+    closed: (names) => `${subject(names)} 탭을 닫았습니다`,
+    unlinked: (names) => `${subject(names)} 그룹에 연결되지 않았습니다`,
+    silent: (names) => `${subject(names)} 응답하지 않습니다`,
+    crashed: (names) => `${subject(names)} 다운되었습니다`,
   },
 };
 

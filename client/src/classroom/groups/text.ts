@@ -114,7 +114,12 @@ export const groupStatusText = defineText('groupStatus', {
   running: 'Running',
   paused: 'Paused',
   finished: 'Finished',
-  spare: 'Spare node',
+  spare: (name?: string): string => (name === undefined ? 'a spare' : `${name} (spare)`),
+  withSpares: (names: string, spares: number) => `${names} + ${formatCount(spares, 'spare')}`,
+  timeIn: {
+    lab: (ms: number) => `${formatDuration(ms)} in this round`,
+    lesson: (ms: number) => `${formatDuration(ms)} at this step`,
+  },
   step: (step: number, steps: number, mistakes: number) =>
     `Step ${step} of ${steps}${mistakes === 0 ? '' : `, ${mistakes} ${mistakes === 1 ? 'mistake' : 'mistakes'}`}`,
   answered: (count: number, all: number) => `${count} of ${all} answered`,
@@ -133,6 +138,14 @@ export const groupStatusText = defineText('groupStatus', {
   calling: (ms: number) => `Calling you for ${formatDuration(ms)}`,
   setback: (round: number) => `Round ${round} could not start`,
   noQuorum: (ms: number) => `No quorum for ${formatDuration(ms)}`,
+  tooFew: (up: number, all: number, quorum: number) => `${up} of ${all} nodes up, needs ${quorum}`,
+  remedies: {
+    crashed: (name: string) => `Ask the group to restart ${name}`,
+    closed: (name: string) => `Ask ${name} to reopen their tab`,
+    silent: (name: string) => `Ask ${name} to unlock their phone and return to the tab`,
+    cut: 'Ask the group to restore the links that it has cut',
+    newRun: 'Ask the group to start a new run',
+  },
   leaderless: {
     leader: {
       missing: (ms: number) => `No leader for ${formatDuration(ms)}`,
@@ -149,6 +162,7 @@ export const groupStatusText = defineText('groupStatus', {
   faults: 'The group has injected faults',
   allUp: 'Every node is up',
   absent: {
+    left: (names: Names) => `${joinNames(names)} ${pluralize(names.length, 'has', 'have')} left`,
     closed: (names: Names) => `${joinNames(names)} closed their ${pluralize(names.length, 'tab')}`,
     unlinked: (names: Names) =>
       `${joinNames(names)} ${pluralize(names.length, 'is', 'are')} not connected to the group`,

@@ -4,7 +4,7 @@ import { QuorateError } from '../../api/error.js';
 import type { GroupSettings, SeatClaim } from '../../api/groups.js';
 import { findHandOverObstacle, handOverErrorMessages } from '../../api/hand-over.js';
 import { canFormQuorum, findVoterSetWithoutMajority } from '../../api/majorities.js';
-import { findGroupOf, formsStudyGroup } from '../../api/seating.js';
+import { findGroupOf, formsStudyGroup, listSeated } from '../../api/seating.js';
 import type {
   GroupActivity,
   GroupAssignment,
@@ -58,7 +58,10 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
     const { seating = 'dealt', includesHost = false } = options ?? {};
     if (typeof how === 'number') {
       if (seating === 'dealt') await waitForArrivals(room);
-      const students = seating === 'dealt' ? listStudents(room, { includesHost, groups: [] }) : [];
+      const students =
+        seating === 'dealt'
+          ? [...listStudents(room, { includesHost, groups: [] }), ...listAbsentStudents(room)]
+          : [];
       const groups = completeSeating({ size: how, groups: [] }, students);
       return this.#change('setSeating', { seating: { size: how, seating, includesHost, groups } });
     }
@@ -264,4 +267,15 @@ function checkActivity(activity: GroupActivity): GroupActivity {
   if (activity?.kind !== 'protocol') return activity;
   const protocol = requireProtocol(activity.protocol);
   return { ...activity, options: checkProtocolOptions(() => parsePublicOptions(protocol, activity.options)) };
+}
+
+/** Returns the seated students whose phones are locked or whose tabs are closed. Only Leave or a removal gives up a seat. */
+function listAbsentStudents(room: Room): string[] {
+  const seated = listSeated(room.document?.groupWork);
+  return room
+    .info()
+    .tabs.filter(
+      ({ id, presence, host, coHost }) => presence === 'crashed' && !host && !coHost && seated.includes(id),
+    )
+    .map(({ id }) => id);
 }

@@ -1,5 +1,6 @@
 import { maxCounter, type NodeId } from '@quorate/protocols/core';
 import { Throttle } from '@quorate/runtime/util';
+import { getCurrentRound } from '../../api/labs.js';
 import type { GroupInfo, GroupReport } from '../../api/types.js';
 import { type GroupKey, getGeneration, listSigners, type Saver, type StoredGroups } from '../state/index.js';
 import type { AntiEntropy, ControlMessage, RoomLinks, RoomServices } from '../transport/index.js';
@@ -21,6 +22,8 @@ type Received = {
   readonly witnessed: number;
   /** The time to which the report's durations refer, on the scheduler's clock. */
   atMs: number;
+  /** When the first report of the current round or step arrived, on the scheduler's clock. */
+  readonly roundAtMs: number;
   /** Who sent the report. Null if the group is not reporting. */
   source: NodeId | null;
 };
@@ -57,15 +60,18 @@ export class GroupReports {
   constructor(context: GroupReportsDependencies) {
     this.#context = context;
     const { saver, scheduler } = context;
-    for (const { key, report, witnessed, lostAtMs } of saver.stored.reports) {
-      const ageMs = lostAtMs === null ? 0 : Math.max(0, scheduler.dateMs() - lostAtMs);
-      this.#received.set(key.number, { key, report, witnessed, atMs: scheduler.now() - ageMs, source: null });
+    const fromDateMs = (dateMs: number | null = null): number =>
+      scheduler.now() - (dateMs === null ? 0 : Math.max(0, scheduler.dateMs() - dateMs));
+    for (const { lostAtMs, roundStartedAtMs, ...stored } of saver.stored.reports) {
+      const times = { atMs: fromDateMs(lostAtMs), roundAtMs: fromDateMs(roundStartedAtMs) };
+      this.#received.set(stored.key.number, { ...stored, ...times, source: null });
     }
-    const toStored = ({ key, report, witnessed, source, atMs }: Received) => ({
+    const toStored = ({ key, report, witnessed, source, atMs, roundAtMs }: Received) => ({
       key,
       report,
       witnessed,
       lostAtMs: source === null ? this.#toDateMs(atMs) : null,
+      roundStartedAtMs: this.#toDateMs(roundAtMs),
     });
     this.#saving = new Throttle(
       () => saver.save({ reports: [...this.#received.values()].map(toStored) }),
@@ -81,6 +87,7 @@ export class GroupReports {
         report = null,
         source = null,
         atMs = this.#startedAtMs.get(group.number),
+        roundAtMs = atMs,
       } = this.#received.get(group.number) ?? {};
       const shown = document.group?.key.number === group.number;
       return {
@@ -90,6 +97,7 @@ export class GroupReports {
         report,
         isReporting: source !== null,
         updatedAtMs: this.#toDateMs(atMs),
+        roundStartedAtMs: this.#toDateMs(roundAtMs),
       };
     });
   }
@@ -150,13 +158,16 @@ export class GroupReports {
       before?.source && this.#teachers.includes(this.#context.self)
         ? continueOutages(ageReport(before.report, scheduler.now() - before.atMs), content.report)
         : content.report;
+    const progress = keepLatestProgress(before?.key.generation === key.generation ? before : undefined, {
+      report,
+      witnessed: content.witnessed,
+    });
+    const isSameRound = before && getCurrentRound(before.report) === getCurrentRound(progress.report);
     const received = {
       key,
-      ...keepLatestProgress(before?.key.generation === key.generation ? before : undefined, {
-        report,
-        witnessed: content.witnessed,
-      }),
+      ...progress,
       atMs: scheduler.now() - content.ageMs,
+      roundAtMs: isSameRound ? before.roundAtMs : scheduler.now(),
       source: content.kind === 'current' ? from : null,
     };
     this.#received.set(key.number, received);
@@ -303,7 +314,7 @@ function ageReport(report: GroupReport, elapsedMs: number): GroupReport {
  * reopened its tab measures them from zero.
  */
 function continueOutages(previous: GroupReport, next: GroupReport): GroupReport {
-  if (previous.run?.id !== next.run?.id) return next;
+  if (previous.run?.id !== next.run?.id || previous.lab?.goal !== next.lab?.goal) return next;
   const longest = (condition: 'noQuorum' | 'noLeader'): number | null => {
     const ms = next.durationsMs[condition];
     return ms === null ? null : Math.max(ms, previous.durationsMs[condition] ?? 0);

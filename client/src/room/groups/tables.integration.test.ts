@@ -1,6 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { createSigner } from '../../../testing/room/fixtures.js';
-import { raftActivity, returnWithoutStorage, seatLatecomer } from '../../../testing/simulated-room/groups.js';
+import {
+  raftActivity,
+  returnWithoutStorage,
+  seatLatecomer,
+  startGroups,
+} from '../../../testing/simulated-room/groups.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { findGroupOf } from '../../api/seating.js';
@@ -149,4 +154,25 @@ test('a group that reuses the id of another group’s run does not change what t
   const { leader, voters, commitIndex } = ada.quorate.status();
   expect(teacher.status()).toMatchObject({ leader, voters, commitIndex });
   expect(teacher.trace().filter((event) => event.node === eve.id && event.run === run.id)).toEqual([]);
+});
+
+test('forming the groups again keeps a student whose phone is locked, and omits one who has left', async () => {
+  const sim = createSimulatedRoom(7, 1, { isFast: true });
+  const { groups } = sim.host.quorate;
+  const [locked, leaver] = [sim.tab(1), sim.tab(2)];
+  await startGroups(sim, 3);
+  leaver.room.leave();
+  sim.advance(200);
+  leaver.close();
+  await sim.waitFor(groups.stop());
+  sim.advance(5_000);
+  // A phone that stays locked loses its links and its socket without a goodbye.
+  sim.server.setMemberListMutator((members) => members.filter(({ nodeId }) => nodeId !== locked.id));
+  locked.kill();
+  sim.advanceUntil(() => sim.host.room.getAvailability(locked.id) === 'closed', 600_000);
+  await sim.waitFor(groups.split(5));
+  const staying = sim.tabs.slice(1).filter((tab) => tab !== leaver);
+  expect(groups.list().map(({ members }) => members.toSorted())).toEqual([
+    staying.map(({ id }) => id).sort(),
+  ]);
 });

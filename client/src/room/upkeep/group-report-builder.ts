@@ -1,5 +1,6 @@
-import { hasPendingRequest, maxToleratedCrashes, type Observation } from '@quorate/protocols/core';
+import { hasPendingRequest, type Observation } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
+import { findConnectedComponents, getQuorumSize, isLinkCut } from '../../api/majorities.js';
 import type { AnswerTally, GroupAnswer, GroupReport, GroupRunReport } from '../../api/types.js';
 import {
   findCurrentState,
@@ -9,7 +10,7 @@ import {
   type StateEvent,
 } from '../observation/index.js';
 import type { Room } from '../room.js';
-import { isRunSecret, type RunEntry } from '../state/index.js';
+import { findSpare, isRunSecret, type RunEntry, spareNames } from '../state/index.js';
 
 type Condition = keyof GroupReport['durationsMs'];
 
@@ -34,7 +35,14 @@ export class GroupReportBuilder {
     const { group, groupWork } = document;
     const isFree = groupWork?.assignment?.activity.kind === 'protocol';
     const run = entry && this.#describeRun(entry, isFree);
-    const members = group.members.map((id) => ({ id, availability: room.getAvailability(id) }));
+    const members = group.members.map((id) => ({
+      id,
+      availability: room.reachability.hasLeft(id) ? ('left' as const) : room.getAvailability(id),
+    }));
+    const spares = (run?.voters ?? []).flatMap((id) => {
+      const name = spareNames[findSpare(document, id)?.slot ?? -1];
+      return name === undefined ? [] : { id, name, availability: room.getAvailability(id) };
+    });
     const progress = {
       lab: group.lab,
       lesson: group.lesson,
@@ -42,11 +50,11 @@ export class GroupReportBuilder {
       answers: tallyAnswers(group.answers),
     };
     const durationsMs = {
-      ...this.#measureStalls(run),
+      ...this.#measureStalls(run, group.lab?.goal),
       noRun: this.#measure('noRun', run === null, groupWork?.assignment),
       call: this.#measure('call', group.isCalling, group.number),
     };
-    const state = { members, run, ...progress };
+    const state = { members, spares, run, ...progress };
     const onsets = [...this.#onsets].map(([condition, { atMs }]) => [condition, atMs]);
     return { report: { ...state, durationsMs }, fingerprint: JSON.stringify([state, onsets]) };
   }
@@ -62,6 +70,7 @@ export class GroupReportBuilder {
     const exposed = run.isAgreementViolated ? [...revealed, ...proven] : revealed;
     return {
       ...{ id, protocol, paused, speed, voters, leader, epoch },
+      quorum: getQuorumSize(protocol, voters.length),
       isElecting: this.#observe(id, voters).some((each) => each.leader === null),
       hasFaults: run.faults.length > 0,
       isAgreementViolated: isFree && run.isAgreementViolated,
@@ -71,15 +80,20 @@ export class GroupReportBuilder {
     };
   }
 
-  #measureStalls(run: GroupRunReport | null): Omit<GroupReport['durationsMs'], 'noRun' | 'call'> {
+  #measureStalls(
+    run: GroupRunReport | null,
+    goal: string | null | undefined,
+  ): Omit<GroupReport['durationsMs'], 'noRun' | 'call'> {
     const manifest = run && findManifest(run.protocol);
-    const { id = '', voters = [], leader = null, paused = false } = run ?? {};
+    const { id = '', voters = [], quorum = 0, leader = null, paused = false } = run ?? {};
     const hasVotes = manifest?.kind === 'log' || manifest?.kind === 'decision';
-    const tolerated = manifest?.faultModel.maxCrashes?.(voters.length, manifest.parseOptions({}));
-    const quorum = voters.length - (tolerated ?? maxToleratedCrashes(voters.length));
-    const upCount = voters.filter((node) => this.#room.isUp(node)).length;
+    const faults = this.#room.run?.faults ?? [];
+    const hasQuorum = findConnectedComponents(
+      voters.filter((node) => this.#room.isUp(node)),
+      (from, to) => !isLinkCut(faults, from, to),
+    ).some((side) => side.length >= quorum);
     // The nodes of a secret run withhold their states.
-    const isLive = hasVotes && upCount >= quorum && !paused && !isRunSecret(this.#room.run);
+    const isLive = hasVotes && hasQuorum && !paused && !isRunSecret(this.#room.run);
     const states = this.#observe(id, voters);
     const isLed = leader !== null && states.filter((each) => each.leader === leader).length >= quorum;
     // A node that lags behind may be waiting for a request that the others have committed.
@@ -92,7 +106,7 @@ export class GroupReportBuilder {
           action === 'hold' && on.event === 'timeout' && on.timer === 'view',
       ) === true;
     return {
-      noQuorum: this.#measure('noQuorum', hasVotes && upCount < quorum, id),
+      noQuorum: this.#measure('noQuorum', hasVotes && !hasQuorum, [id, goal]),
       noLeader: this.#measure('noLeader', isLive && manifest?.kind === 'log' && !isLed, id),
       pendingRequest: this.#measure('pendingRequest', isLive && isPending && !areTimersHeld, [id, committed]),
     };

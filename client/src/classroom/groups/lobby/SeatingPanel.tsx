@@ -1,5 +1,5 @@
 import { isTabResponding } from '../../../api/availability.js';
-import { isSeatingFixed } from '../../../api/seating.js';
+import { isSeatingFixed, listSeated } from '../../../api/seating.js';
 import type { GroupWork, TabInfo } from '../../../api/types.js';
 import { Menu } from '../../../ui/Menu.js';
 import { useRoom, useStores } from '../../../workbench/stores/index.js';
@@ -8,7 +8,7 @@ import { groupText } from '../../../workbench/stores/text.js';
 import { MembersButton } from '../../lobby/members/MembersDialog.js';
 import { ParticipantDetails } from '../../lobby/participants/ParticipantDetails.js';
 import { UnreachableNotice } from '../../lobby/participants/ParticipantsPanel.js';
-import { listStudents, listTables, listUnseated } from '../members.js';
+import { listTables, listUnseated } from '../members.js';
 import { groupLobbyText } from '../text.js';
 import '../../../ui/styles/select.css';
 import './group-lobby.css';
@@ -19,12 +19,12 @@ type Props = { readonly work: GroupWork };
 export function SeatingPanel({ work }: Props) {
   const room = useRoom();
   const text = groupLobbyText.value;
-  const students = listStudents(work, room);
   const unseated = listUnseated(work, room);
+  const studentCount = listSeated(work).length + unseated.length;
   const hint = isSeatingFixed(work) ? text.moveHint : `${text.moveHint} ${text.dealHint}`;
   return (
     <section class="panel seating" aria-label={text.groups}>
-      <h2>{text.counts(students.length, work.groups.length)}</h2>
+      <h2>{text.counts(studentCount, work.groups.length)}</h2>
       <UnreachableNotice />
       <ul class="seating-groups">
         {work.groups.map(({ number, members }) => (
@@ -39,7 +39,7 @@ export function SeatingPanel({ work }: Props) {
       </ul>
       <footer class="buttons">
         <MembersButton />
-        {!work.includesHost && <p class="hint">{students.length === 0 ? text.noStudents : hint}</p>}
+        {!work.includesHost && <p class="hint">{studentCount === 0 ? text.noStudents : hint}</p>}
       </footer>
     </section>
   );

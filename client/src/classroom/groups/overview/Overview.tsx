@@ -1,3 +1,4 @@
+import { getCurrentRound } from '../../../api/labs.js';
 import type { GroupActivity, GroupAssignment, GroupInfo } from '../../../api/types.js';
 import { QrCode } from '../../../ui/QrCode.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
@@ -8,7 +9,7 @@ import { useInvite } from '../../lobby/invite/invite.js';
 import { MembersButton } from '../../lobby/members/MembersDialog.js';
 import { lobbyText } from '../../lobby/text.js';
 import { compareResults, toggleAllPaused } from '../actions.js';
-import { describeActivity, findAssignedLab, getCurrentRound, hasFinished } from '../activity.js';
+import { describeActivity, findAssignedLab, hasFinished } from '../activity.js';
 import { ClassPage } from '../ClassPage.js';
 import { LabHint } from '../LabHint.js';
 import { listUnseated } from '../members.js';
@@ -19,7 +20,7 @@ import { usePeriodicRerender } from '../../../ui/hooks/timers.js';
 import { getNameInitial } from '../../../ui/initial.js';
 import { isPublicScreen, showGroupPage } from '../group-page.js';
 import { formatMemberNames, getMemberName } from '../members.js';
-import { describeGroup, type GroupStatus } from './group-status.js';
+import { describeGroup, type GroupStatus, listNodes } from './group-status.js';
 
 /** Maximum number of groups whose full rows fit on one screen. */
 const maxFullRows = 6;
@@ -100,7 +101,9 @@ type GroupRowProps = { readonly activity: GroupActivity; readonly group: GroupIn
 /** One group in the overview. Selecting it opens the group. */
 function GroupRow({ activity, group, status }: GroupRowProps & { readonly status: GroupStatus }) {
   const stores = useStores();
-  const { number, members } = group;
+  const { number, members, report } = group;
+  const names = formatMemberNames(stores.room, members);
+  const spareCount = report?.spares.length ?? 0;
   const name = groupText.value.name(number);
   return (
     <li class={`group-row ${status.kind}`}>
@@ -113,9 +116,22 @@ function GroupRow({ activity, group, status }: GroupRowProps & { readonly status
           </button>
         )}
       </h2>
-      <p class="group-row-members">{formatMemberNames(stores.room, members)}</p>
+      <p class="group-row-members">
+        {spareCount === 0 ? names : groupStatusText.value.withSpares(names, spareCount)}
+      </p>
       <Nodes group={group} />
-      {activity.kind !== 'protocol' && <Rounds activity={activity} group={group} />}
+      {activity.kind !== 'protocol' && (
+        <div class="group-progress">
+          <Rounds activity={activity} group={group} />
+          {!isPublicScreen(stores) && report !== null && !hasFinished(activity, report) && (
+            <p>
+              {groupStatusText.value.timeIn[activity.kind](
+                Math.max(0, (stores.room?.dateMs() ?? 0) - group.roundStartedAtMs),
+              )}
+            </p>
+          )}
+        </div>
+      )}
       <div class="group-status">
         <p>{status.headline}</p> {status.detail !== '' && <p>{status.detail}</p>}
       </div>
@@ -123,12 +139,21 @@ function GroupRow({ activity, group, status }: GroupRowProps & { readonly status
   );
 }
 
-/** One small tab for each member. The leader's is filled, a client's has no strip, and that of a node that is not up is struck out. */
+/** One small tab for each member and spare. The leader's is filled, a client's has no strip, and that of a node that is not up is struck out. */
 function Nodes({ group: { members, report, isReporting } }: Pick<GroupRowProps, 'group'>) {
   const room = useRoom();
   const run = report?.run ?? null;
-  const isUp = (member: string): boolean =>
-    isReporting && report?.members.find(({ id }) => id === member)?.availability === 'up';
+  const nodes = report === null ? [] : listNodes(report);
+  const spares = report?.spares ?? [];
+  const hasDeparted = (member: string): boolean =>
+    report?.members.some(({ id }) => id === member) === true && !nodes.some(({ id }) => id === member);
+  // The seating decides who is a member, because a report can name anyone.
+  const drawn = [
+    ...members.filter((id) => !hasDeparted(id)).map((id) => ({ id, name: getMemberName(room, id) })),
+    ...spares,
+  ];
+  const isUp = (node: string): boolean =>
+    isReporting && nodes.find(({ id }) => id === node)?.availability === 'up';
   const getLook = (id: string): string => {
     if (!isUp(id)) return 'is-down';
     if (run?.byzantineNodes.includes(id)) return 'is-byzantine';
@@ -139,11 +164,11 @@ function Nodes({ group: { members, report, isReporting } }: Pick<GroupRowProps, 
     <div
       class="group-nodes"
       role="img"
-      aria-label={groupStatusText.value.nodesUp(members.filter(isUp).length, members.length)}
+      aria-label={groupStatusText.value.nodesUp(drawn.filter(({ id }) => isUp(id)).length, drawn.length)}
     >
-      {members.map((id) => (
+      {drawn.map(({ id, name }) => (
         <span key={id} class={`group-node ${getLook(id)}`}>
-          <span>{getNameInitial(getMemberName(room, id))}</span>
+          <span>{getNameInitial(name)}</span>
         </span>
       ))}
     </div>

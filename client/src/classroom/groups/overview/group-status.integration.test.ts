@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest';
+import { findRoles } from '../../../../testing/labs/players.js';
+import { labTimeoutMs, startRoomLab } from '../../../../testing/labs/room-lab.js';
 import { startGroups } from '../../../../testing/simulated-room/groups.js';
 import { waitForLeader } from '../../../../testing/simulated-room/room-helpers.js';
-import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
+import {
+  createSimulatedRoom,
+  type SimulatedRoom,
+} from '../../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../../testing/simulated-room/virtual-tab.js';
 import { initialProgress } from '../../../activities/lab/progress.js';
 import type { GroupActivity } from '../../../api/types.js';
@@ -11,26 +16,28 @@ import { describeGroup } from './group-status.js';
 
 setCurriculum(curriculum);
 
+/** Returns the first group's row as a teacher's tab or a projector page shows it. */
+function readRow({ quorate, room }: VirtualTab, isPublic = false): string {
+  const { groupWork, tabs } = quorate.room();
+  const [group] = quorate.groups.list();
+  if (!groupWork?.assignment || group === undefined) return '';
+  const nameOf = (id: string): string => tabs.find((tab) => tab.id === id)?.name ?? id;
+  const isInRoom = (id: string) => tabs.some((tab) => tab.id === id && tab.presence === 'here');
+  const status = describeGroup(groupWork.assignment, group, room.page.scheduler.dateMs(), {
+    nameOf,
+    isInRoom,
+    isPublic,
+  });
+  return `${status.kind}: ${status.headline} | ${status.detail}`;
+}
+
 /** Starts one group of four. Under PBFT, Ada is the primary. */
 async function startGroup(activity: GroupActivity = { kind: 'protocol', protocol: 'pbft' }, speed = 1 / 20) {
   const sim = createSimulatedRoom(5, 1, { isFast: true, names: ['Prof', 'Ada', 'Jun', 'Kim', 'Lea'] });
   await sim.waitFor(sim.host.quorate.speed.set(speed));
   const members = sim.tabs.slice(1);
   await startGroups(sim, [members], activity);
-  /** Returns the group's row as a teacher's tab or a projector page shows it. */
-  const read = ({ quorate, room }: VirtualTab = sim.host, isPublic = false): string => {
-    const { groupWork, tabs } = quorate.room();
-    const [group] = quorate.groups.list();
-    if (!groupWork?.assignment || group === undefined) return '';
-    const nameOf = (id: string): string => tabs.find((tab) => tab.id === id)?.name ?? id;
-    const isInRoom = (id: string) => tabs.some((tab) => tab.id === id && tab.presence === 'here');
-    const status = describeGroup(groupWork.assignment, group, room.page.scheduler.dateMs(), {
-      nameOf,
-      isInRoom,
-      isPublic,
-    });
-    return `${status.kind}: ${status.headline} | ${status.detail}`;
-  };
+  const read = (tab = sim.host, isPublic = false): string => readRow(tab, isPublic);
   const readAfter = (ms: number): string => {
     sim.advance(ms);
     return read();
@@ -102,29 +109,11 @@ describe('a stuck group is highlighted within ten seconds', () => {
 
   test('if its election stalls, until it heals the network', async () => {
     const { sim, members, readAfter, jun } = await startGroup({ kind: 'protocol', protocol: 'raft' }, 1);
-    await sim.waitFor(jun.quorate.faults.set([{ kind: 'cut', from: '*', to: '*' }]));
+    await sim.waitFor(jun.quorate.faults.set([{ kind: 'drop', from: '*', to: '*', rate: 1 }]));
     expect(readAfter(10_000)).toMatch(/^stuck: Election stalled for \d\ss \| The group has injected faults$/);
     await sim.waitFor(jun.quorate.clearFaults());
     const { name } = waitForLeader(sim, members);
     expect(readAfter(2_000)).toContain(`working: Leader ${name}`);
-  });
-
-  test('if one tab is closed and the reporting member’s phone sleeps', async () => {
-    const { readAfter, ada, lea } = await startGroup();
-    lea.close();
-    ada.freeze();
-    expect(readAfter(10_000)).toMatch(
-      /^stuck: No quorum for \d\ss \| Lea closed their tab · Ada is not responding$/,
-    );
-  });
-
-  test('if a killed tab’s last record still lists links to the closed tabs', async () => {
-    const { sim, readAfter, jun, kim, lea } = await startGroup();
-    // The browser closes a killed tab's socket, but its peers are not notified.
-    sim.server.setMemberListMutator((members) => members.filter(({ nodeId }) => nodeId !== lea.id));
-    lea.kill();
-    for (const tab of [jun, kim]) tab.close();
-    expect(readAfter(10_000)).toMatch(/^stuck: No quorum .* \| Jun.*Kim.* closed their tabs/);
   });
 
   test('if it has stopped its cluster', async () => {
@@ -144,6 +133,112 @@ describe('a stuck group is highlighted within ten seconds', () => {
   });
 });
 
+describe('a free cluster without a quorum is highlighted after half a minute', () => {
+  test('if one tab is closed and the reporting member’s phone sleeps', async () => {
+    const { readAfter, ada, lea } = await startGroup();
+    lea.close();
+    ada.freeze();
+    expect(readAfter(20_000)).toMatch(/^working: .* \| Lea closed their tab · Ada is not/);
+    expect(readAfter(20_000)).toMatch(
+      /^stuck: No quorum for 3\d\ss: 2 of 4 nodes up, needs 3 \| Lea closed their tab · Ada is not.* · Ask Ada to/,
+    );
+  });
+
+  test('if a killed tab’s last record still lists links to the closed tabs', async () => {
+    const { sim, readAfter, jun, kim, lea } = await startGroup();
+    // The browser closes a killed tab's socket, but its peers are not notified.
+    sim.server.setMemberListMutator((members) => members.filter(({ nodeId }) => nodeId !== lea.id));
+    lea.kill();
+    for (const tab of [jun, kim]) tab.close();
+    expect(readAfter(10_000)).toMatch(/ \| Jun.*Kim.* closed their tabs/);
+    expect(readAfter(30_000)).toMatch(/^stuck: No quorum .* \| Jun.*Kim.* closed their tabs/);
+  });
+
+  test('if its links are cut', async () => {
+    const { sim, readAfter, jun } = await startGroup({ kind: 'protocol', protocol: 'raft' }, 1);
+    await sim.waitFor(jun.quorate.faults.set([{ kind: 'cut', from: '*', to: '*' }]));
+    expect(readAfter(35_000)).toMatch(/^stuck: No quorum for 3\d\ss \| Ask the group to restore the links/);
+    await sim.waitFor(jun.quorate.clearFaults());
+    expect(readAfter(5_000)).toMatch(/^working: Leader/);
+  });
+});
+
+/** Seats all students at one table, and starts a round of a lab. */
+async function startRound(sim: SimulatedRoom, lab: string, round: number) {
+  await sim.waitFor(sim.host.quorate.groups.split(4));
+  const [group = expect.fail('no group has started')] = await startRoomLab(sim, lab);
+  await sim.waitFor(sim.host.quorate.groups.moveTo(round));
+  await sim.waitFor(group.until(() => group.progress.round === round));
+  const play = <Result>(action: Promise<Result>) => sim.waitFor(action, labTimeoutMs);
+  await play(group.gather());
+  await play(group.driverOf().start());
+  const readAfter = async (ms: number): Promise<string> => {
+    await play(group.sleep(ms));
+    return readRow(sim.host);
+  };
+  return { group, play, readAfter };
+}
+
+describe('a lab without a quorum', () => {
+  test('is highlighted with the spare to restart, if the primary and that spare have crashed', async () => {
+    const sim = createSimulatedRoom(3, 1, { hasSpares: true, names: ['Prof', 'Cho', 'Dev'] });
+    const { group, play, readAfter } = await startRound(sim, 'break-pbft', 2);
+    const [primary] = await play(findRoles(group, 'replace', 'oldPrimary'));
+    const [spare = ''] = group.progress.spares;
+    await play(group.tabOf(primary).quorate.crash(primary));
+    expect(await readAfter(60_000)).toMatch(/^working: Round 2.* \| Dev crashed$/);
+    await play(group.close(spare));
+    expect(await readAfter(10_000)).toMatch(/^working: Round 2.* \| Dev and Iris \(spare\) crashed$/);
+    expect(await readAfter(120_000)).toBe(
+      'stuck: No quorum for 2 minutes: 2 of 4 nodes up, needs 3 | Dev and Iris (spare) crashed · Ask the group to restart Iris (spare)',
+    );
+    expect(readRow(sim.host, true)).toMatch(/^working: Round 2[^|]* \| $/);
+    await play(group.reopen(spare));
+    expect(await readAfter(5_000)).toMatch(/^working: Round 2/);
+  });
+
+  test('is not highlighted while its goal is to lose the quorum, but half a minute into the next goal', async () => {
+    const sim = createSimulatedRoom(4, 1, { isFast: true });
+    const { group, play, readAfter } = await startRound(sim, 'crash-raft', 3);
+    const [leader, first, [, second = '']] = await play(findRoles(group, 'survive', 'leader'));
+    await play(group.close(first));
+    await play(group.submit(leader, 'pizza'));
+    await play(group.untilGoal('stall'));
+    await play(group.close(second));
+    expect(await readAfter(120_000)).toMatch(/^working: Round 3/);
+    await play(group.submit(leader, 'tea'));
+    await play(group.untilGoal('recover'));
+    expect(await readAfter(10_000)).toMatch(/^working: Round 3/);
+    expect(await readAfter(25_000)).toMatch(/^stuck: No quorum for 3\d\ss: 1 of 3 .* to reopen their tab$/);
+    await play(group.close(leader));
+    expect(await readAfter(10_000)).toMatch(/^working: No report/);
+    expect(await readAfter(25_000)).toMatch(/^stuck: No report/);
+  });
+});
+
+test('the time in a round survives every reload, whatever the phones’ clocks say', async () => {
+  const { sim, members, ada } = await startGroup({ kind: 'lab', id: 'crash-raft' });
+  const readSeconds = (): number => {
+    const { roundStartedAtMs = 0 } = sim.host.quorate.groups.list()[0] ?? {};
+    return (sim.host.room.page.scheduler.dateMs() - roundStartedAtMs) / 1_000;
+  };
+  ada.setClockOffset(3_600_000);
+  await sim.waitFor(ada.quorate.groups.setLab({ ...initialProgress, revision: 1, round: 2 }));
+  sim.advance(100_000);
+  for (const tab of [...members, sim.host]) tab.close();
+  for (const tab of [sim.host, ...members]) tab.open();
+  sim.advance(20_000);
+  expect(readSeconds()).toBeCloseTo(120, -1);
+});
+
+test('a member who has pressed Leave is not said to have closed their tab', async () => {
+  const { sim, readAfter, kim, lea } = await startGroup({ kind: 'lab', id: 'crash-raft' });
+  lea.room.leave();
+  sim.advance(200);
+  for (const tab of [kim, lea]) tab.close();
+  expect(readAfter(10_000)).toContain('| Lea has left · Kim closed their tab');
+});
+
 test('a duration survives reloads, and is the same on a projector, whatever the clocks say', async () => {
   const { sim, read, readAfter, ada, kim, lea } = await startGroup();
   ada.setClockOffset(3_600_000);
@@ -158,7 +253,7 @@ test('a duration survives reloads, and is the same on a projector, whatever the 
   const projector = sim.openWatcher();
   projector.setClockOffset(120_000);
   sim.advance(10_000);
-  expect(read(projector)).toMatch(/^stuck: No quorum for 5[3-5]\ss \| Kim and Lea closed their tabs$/);
+  expect(read(projector)).toMatch(/^stuck: No quorum for 5[3-5]\ss: .* \| Kim and Lea closed their tabs/);
 });
 
 describe('a group in a lab', () => {
@@ -180,7 +275,7 @@ describe('a group in a lab', () => {
   });
 
   test.each(['play', 'result'] as const)(
-    'is not highlighted in the phase %s, however many tabs are gone',
+    'is not highlighted in the phase %s of a round by hand, however many tabs are gone',
     async (phase) => {
       const { sim, members, readAfter, ada, jun, kim, lea } = await startGroup(lab);
       const run = await sim.waitFor(

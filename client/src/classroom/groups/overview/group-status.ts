@@ -1,10 +1,14 @@
 import { findManifest } from '@quorate/protocols/manifest';
 import {
+  findGoal,
   findOutcome,
   getMistakesKey,
   getOpenPrediction,
+  getRound,
   initialProgress,
+  isAwaitingPlayers,
 } from '../../../activities/lab/progress.js';
+import { getCurrentRound } from '../../../api/labs.js';
 import type {
   GroupActivity,
   GroupAssignment,
@@ -16,7 +20,7 @@ import { getProtocolView } from '../../../protocols/registry.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { getCurriculum } from '../../curriculum.js';
 import { findOpenQuestion } from '../../lesson/group-lesson.js';
-import { describeActivity, findAssignedLab, getCurrentRound, hasFinished } from '../activity.js';
+import { describeActivity, findAssignedLab, hasFinished } from '../activity.js';
 import { groupStatusText } from '../text.js';
 
 /** What the overview says about a group. */
@@ -33,6 +37,8 @@ const limitsMs = {
   absence: 4_000,
   /** Long enough for a member to link to the teacher's tab. */
   contact: 8_000,
+  /** Long enough to lose the quorum on purpose, see the effect and repair it. */
+  quorum: 30_000,
   /** Long enough for an election or a commit at `referenceSpeed`. */
   stall: 7_000,
 };
@@ -63,8 +69,10 @@ export function describeGroup(
 ): GroupStatus {
   const text = groupStatusText.value;
   const ageMs = Math.max(0, nowMs - updatedAtMs);
-  // The teacher's tab has no records of a group's spare nodes.
-  const nameOf = (id: string): string => (members.includes(id) ? viewer.nameOf(id) : text.spare);
+  const nameOf = (id: string): string =>
+    members.includes(id)
+      ? viewer.nameOf(id)
+      : text.spare(report?.spares.find((spare) => spare.id === id)?.name);
   const context = report && { ...viewer, nameOf, activity, report, ageMs };
   const progress = context === null ? working(text.connecting) : describeProgress(context);
   if (viewer.isPublic) return { ...progress, kind: 'working' };
@@ -73,8 +81,9 @@ export function describeGroup(
   if (report !== null && hasFinished(activity, report)) return progress;
   if (!isReporting && ageMs >= limitsMs.contact) {
     const inRoom = members.filter(viewer.isInRoom).map(viewer.nameOf);
-    // In a lab or a lesson, phones lock while the group talks.
-    const isStuck = activity.kind === 'protocol';
+    // In a lesson, and between a lab's goals, phones lock while the group talks.
+    const isStuck =
+      activity.kind === 'protocol' || (context !== null && needsQuorum(context) && ageMs >= limitsMs.quorum);
     return (isStuck && !paused ? stuck : working)(
       text.noReport(ageMs),
       inRoom.length === 0 ? text.noneInRoom : text.stillInRoom(inRoom),
@@ -103,21 +112,76 @@ function findFault({ report: { run }, nameOf }: Context): GroupStatus | null {
   };
 }
 
-/** Returns why the group cannot continue, or null. In a lab, a cluster that cannot commit is part of the experiment. */
+/** Returns why the group cannot continue, or null. */
 function findObstacle(context: Context): GroupStatus | null {
   const { activity, report } = context;
   // Nothing repairs a violation, whereas a cluster may stall long after it has detected an equivocation.
-  if (activity.kind === 'protocol') return report.run?.isAgreementViolated ? null : findStall(context);
+  if (activity.kind === 'protocol')
+    return report.run?.isAgreementViolated ? null : (findLostQuorum(context) ?? findStall(context));
+  if (needsQuorum(context)) return findLostQuorum(context);
   const cause = report.lab?.setback?.cause;
   if (cause === undefined || cause === 'moved') return null;
   return stuck(groupStatusText.value.setback(getCurrentRound(report)), '');
 }
 
-/** Returns the most fundamental reason why a free cluster cannot commit, if it has lasted too long. */
+/** Returns whether the group is at a lab's goal that it cannot reach without a quorum. */
+function needsQuorum({ activity, report: { lab: progress } }: Context): boolean {
+  const lab = findAssignedLab(activity);
+  if (lab === undefined || progress?.phase !== 'play' || isAwaitingPlayers(lab, progress)) return false;
+  return (findGoal(lab, progress)?.needsQuorum ?? getRound(lab, progress).needsQuorum) !== undefined;
+}
+
+function findLostQuorum(context: Context): GroupStatus | null {
+  const { report, ageMs } = context;
+  const { run, durationsMs } = report;
+  if (run === null || durationsMs.noQuorum === null) return null;
+  const lostMs = durationsMs.noQuorum + ageMs;
+  if (lostMs < limitsMs.quorum) return null;
+  const text = groupStatusText.value;
+  const { voters, quorum } = run;
+  const upCount = listNodes(report).filter(
+    ({ id, availability }) => availability === 'up' && voters.includes(id),
+  ).length;
+  if (upCount >= quorum) return stuck(text.noQuorum(lostMs), text.remedies.cut);
+  return stuck(
+    `${text.noQuorum(lostMs)}: ${text.tooFew(upCount, voters.length, quorum)}`,
+    suggestRemedy(context, run),
+  );
+}
+
+/** Says how the group can get one more voter up. It prefers a node that the round has not asked the group to crash. */
+function suggestRemedy({ activity, report, nameOf }: Context, { voters }: GroupRunReport): string {
+  const { remedies } = groupStatusText.value;
+  const lab = findAssignedLab(activity);
+  const need = lab && report.lab && getRound(lab, report.lab).needsQuorum;
+  const victim = need && need !== true ? report.lab?.facts[need.without] : undefined;
+  const [remedy] = listAbsences(report)
+    .filter(({ id }) => voters.includes(id))
+    .toSorted((a, b) => Number(a.id === victim) - Number(b.id === victim))
+    .flatMap(({ id, availability }) => (availability === 'left' ? [] : remedies[availability](nameOf(id))));
+  return remedy ?? remedies.newRun;
+}
+
+/** Returns the members and their spares. It omits a member who has left, unless the run still counts their vote. */
+export function listNodes({ members, spares, run }: GroupReport): GroupReport['members'] {
+  return [
+    ...members.filter(({ id, availability }) => availability !== 'left' || run?.voters.includes(id)),
+    ...spares,
+  ];
+}
+
+/** Returns the nodes that are not up. A spare that has only gone down with its holder's tab is omitted. */
+function listAbsences({ members, spares }: GroupReport) {
+  return [...members, ...spares.filter(({ availability }) => availability === 'crashed')].flatMap(
+    ({ id, availability }) => (availability === 'up' ? [] : { id, availability }),
+  );
+}
+
+/** Returns the most fundamental reason why a free cluster with a quorum cannot commit, if it has lasted too long. */
 function findStall({ report, ageMs }: Context): GroupStatus | null {
   const { run, durationsMs } = report;
   const text = groupStatusText.value;
-  const isAllUp = report.members.every(({ availability }) => availability === 'up');
+  const isAllUp = listNodes(report).every(({ availability }) => availability === 'up');
   const cause = run === null ? text.stoppedWhy : run.hasFaults ? text.faults : isAllUp ? text.allUp : '';
   const check = (sinceMs: number | null, limitMs: number, describe: (ms: number) => string) =>
     sinceMs !== null && sinceMs + ageMs >= limitMs ? stuck(describe(sinceMs + ageMs), cause) : null;
@@ -125,7 +189,6 @@ function findStall({ report, ageMs }: Context): GroupStatus | null {
   const stallMs = limitsMs.stall * Math.max(1, referenceSpeed / run.speed);
   const leaderless = text.leaderless[run.protocol === 'pbft' ? 'primary' : 'leader'];
   return (
-    check(durationsMs.noQuorum, limitsMs.absence, text.noQuorum) ??
     check(durationsMs.noLeader, stallMs, run.isElecting ? leaderless.stalled : leaderless.missing) ??
     check(durationsMs.pendingRequest, stallMs, text.pending)
   );
@@ -152,16 +215,16 @@ function listAwaited({ activity, report }: Context): readonly string[] {
   return listPresent(report).filter((id) => !tally?.respondents.includes(id));
 }
 
-/** Says which members are not up, and why. Returns an empty string if all are up. */
+/** Says which nodes are not up, and why. Returns an empty string if all are up. */
 function describeAbsences({ report, nameOf, isInRoom }: Context): string {
   // A group cannot distinguish a closed tab from one that has yet to link to it.
-  const members = report.members.map(({ id, availability }) => ({
+  const absences = listAbsences(report).map(({ id, availability }) => ({
     id,
     availability: availability === 'closed' && isInRoom(id) ? 'unlinked' : availability,
   }));
-  return (['closed', 'unlinked', 'silent', 'crashed'] as const)
+  return (['left', 'closed', 'unlinked', 'silent', 'crashed'] as const)
     .flatMap((reason) => {
-      const names = members.flatMap(({ id, availability }) => (availability === reason ? nameOf(id) : []));
+      const names = absences.flatMap(({ id, availability }) => (availability === reason ? nameOf(id) : []));
       return names.length === 0 ? [] : groupStatusText.value.absent[reason](names);
     })
     .join(' · ');

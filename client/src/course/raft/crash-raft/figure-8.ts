@@ -84,6 +84,7 @@ export const figure8 = defineRound<Figure8Facts>({
   },
   goals: {
     replicate: {
+      needsQuorum: true,
       moves: (context) => listTimeoutMoves(context, context.facts.first),
       remark: (context) => remarkOnNeeded(context, [context.facts.first, context.facts.voter]),
       check: (context) => {
@@ -95,6 +96,7 @@ export const figure8 = defineRound<Figure8Facts>({
       },
     },
     challenge: {
+      needsQuorum: true,
       moves: (context) => listTimeoutMoves(context, context.facts.rival),
       remark: (context) => remarkOnNeeded(context, [context.facts.rival, context.facts.voter]),
       check: checkFate,

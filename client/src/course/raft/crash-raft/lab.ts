@@ -112,6 +112,7 @@ const majority = defineRound<RaftFacts>({
   setUp,
   goals: {
     survive: {
+      needsQuorum: true,
       check: (context) => {
         if (isReconfigured(context)) return { verdict: 'reconfigured' };
         const facts = listCommits(context).find(({ down }) => down.length === context.facts.tolerated);
@@ -153,6 +154,7 @@ const majority = defineRound<RaftFacts>({
       },
     },
     recover: {
+      needsQuorum: true,
       check: ({ history, facts }) => history.listCommitted().some(({ index }) => index > facts.index) && {},
     },
   },
@@ -230,6 +232,7 @@ const outage = defineRound<RaftFacts>({
       }),
     },
     recover: {
+      needsQuorum: true,
       enter: releaseAll,
       check: ({ history, facts }) => {
         const won = history.listElections().findLast(({ epoch }) => epoch > facts.oldTerm);

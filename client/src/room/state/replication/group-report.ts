@@ -13,17 +13,28 @@ import { LabProgressSchema } from '../document/lab.js';
 import { GroupLessonSchema } from '../document/lesson.js';
 import { maxGroupRecords } from '../document/member-record.js';
 import { SignedBodySchema } from '../document/signed.js';
+import { spareNames } from '../document/spares.js';
 import { StoredChangesSchema } from './own-changes.js';
+
+const availabilities = ['up', 'crashed', 'closed', 'silent'] as const;
 
 export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object({
   members: listOf(
-    v.object({ id: NodeIdSchema, availability: v.picklist(['up', 'crashed', 'closed', 'silent']) }),
+    v.object({ id: NodeIdSchema, availability: v.picklist([...availabilities, 'left']) }),
     maxGroupMembers,
+  ),
+  spares: v.optional(
+    listOf(
+      v.object({ id: NodeIdSchema, name: v.picklist(spareNames), availability: v.picklist(availabilities) }),
+      maxGroupMembers,
+    ),
+    [],
   ),
   run: v.nullable(
     v.object({
       ...v.pick(RunEntrySchema, ['id', 'protocol', 'voters', 'speed', 'paused', 'isAgreementViolated'])
         .entries,
+      quorum: v.optional(CounterSchema, 0),
       leader: v.nullable(NodeIdSchema),
       epoch: CounterSchema,
       isElecting: v.boolean(),
@@ -64,6 +75,8 @@ export const StoredGroupsSchema = v.object({
       witnessed: CounterSchema,
       /** When the group stopped reporting, in ms since the Unix epoch. Null if it was still reporting. */
       lostAtMs: v.nullable(v.number()),
+      /** See `GroupInfo.roundStartedAtMs`. */
+      roundStartedAtMs: v.optional(v.number()),
     }),
     maxGroups,
   ),
