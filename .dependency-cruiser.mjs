@@ -82,7 +82,7 @@ const source = '^(shared/)?[^/]+/src/';
 
 /** The modules that may import the grader. A cluster's page loads them only when someone runs their own code. */
 const graderUsers = [
-  '^client/src/editor/(?!programs/|source-lines)',
+  '^client/src/editor/(?!programs/|progress|source-lines)',
   '^client/src/app/(connection/send-program|editor-main|playground/draft-protocol)',
   '^client/src/browser/sandbox-engine',
   '^client/src/node/worker/program',

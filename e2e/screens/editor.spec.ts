@@ -191,15 +191,15 @@ test('a lesson leads to the Raft assignment, whose stages share one draft @full'
   server,
 }) => {
   await page.goto(`${server.url}/playground/?lesson=log-replication&step=99`);
-  await page.getByRole('link', { name: 'Write your own' }).click();
+  await page.getByRole('link', { name: /^Implement it: / }).click();
   await getCodeEditor(page).waitFor();
   await page.goto(`${page.url()}&view=reference`);
   await expect(getCodeEditor(page)).toHaveAttribute('aria-readonly', 'true');
   await page.getByRole('link', { name: 'Open my draft' }).click();
   await pasteCode(page, '// mine');
-  await page.locator('summary', { hasText: 'Stage 1: Elect a leader' }).click();
-  await page.getByRole('link', { name: 'Stage 2' }).click();
-  await expect(page).toHaveURL(/stage=replication/);
+  await page.locator('summary', { hasText: 'Stage 2: Replicate the log' }).click();
+  await page.getByRole('link', { name: 'Stage 3' }).click();
+  await expect(page).toHaveURL(/stage=safety/);
   await expect(getCodeEditor(page)).toHaveText('// mine');
 });
 
@@ -222,7 +222,7 @@ test('the editor runs its first tests after the server has stopped @full', async
 test('the editor runs tests in the offline file @full', async ({ page, context }) => {
   await context.setOffline(true);
   await page.goto(pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href);
-  await page.getByRole('link', { name: 'Write a protocol', exact: true }).click();
+  await page.getByRole('link', { name: 'Programming assignment Ping' }).click();
   await runCode(page, solution);
   await expect(page.getByText('All tests passed.')).toBeVisible({ timeout: 60_000 });
   await page.reload();
@@ -242,7 +242,7 @@ test('the editor works under a sub-path, and no other page downloads it @full', 
     await page.getByRole('link', { name: 'Learn on your own' }).click();
     await page.getByRole('link', { name: /^Start: / }).waitFor();
     expect(listEditorFiles()).toEqual([]);
-    await page.getByRole('link', { name: 'Write a protocol', exact: true }).click();
+    await page.getByRole('link', { name: 'Programming assignment Ping' }).click();
     await runCode(page, solution);
     await expect(page.getByText('All tests passed.')).toBeVisible({ timeout: 60_000 });
     expect(listEditorFiles()).toHaveLength(2);

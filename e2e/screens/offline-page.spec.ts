@@ -10,7 +10,7 @@ import {
   encodeSavedRun,
   maxSavedDurationMs,
 } from '../../client/src/cluster/simulated/saved-run.js';
-import { labs, summaryNames } from '../../client/src/course/curriculum.js';
+import { labs, summaryNames, unitNames } from '../../client/src/course/curriculum.js';
 import { languageCodes } from '../../client/src/ui/text/language.js';
 import { startFirefox } from '../support/firefox.js';
 import { serveFolder } from '../support/harness.js';
@@ -141,7 +141,7 @@ test('shows a notice when JavaScript is disabled, as in a file preview @full', a
 
 test("the quiz shows the protocol's answer after each of the learner's answers @full", async ({ page }) => {
   await page.goto(file);
-  await page.getByRole('region', { name: 'Raft' }).getByRole('link', { name: 'Quiz: Be the node' }).click();
+  await page.getByRole('region', { name: 'Raft' }).getByRole('link', { name: 'Quiz Be the node' }).click();
   await page.locator('.quiz-marks').waitFor();
   const marks = page.getByRole('listitem');
   await expect(marks).toHaveCount(8);
@@ -168,6 +168,31 @@ test('the quiz resumes from the URL and warns if another version of Quorate crea
   await expect(page.getByRole('list', { name: '3 of 8' })).toBeVisible();
   await page.locator('.quiz-choices .button').first().click();
   await expect(page).toHaveURL(/answers=no\.no\.[a-z]+&/);
+});
+
+test('the table of contents shows each unit’s figure and assignments, and marks a passed assignment', async ({
+  page,
+}) => {
+  await page.addInitScript(() => localStorage.setItem('quorate.passed', 'election/election raft/election'));
+  await page.goto(file);
+  // Each figure simulates a lesson first.
+  await expect(page.locator('.unit-figure svg')).toHaveCount(unitNames.length, { timeout: 60_000 });
+  await expect(page.getByRole('link', { name: 'Programming assignment' })).toHaveCount(8);
+  await expect(page.getByRole('link', { name: 'Completed' })).toHaveText(
+    'Programming assignment Leader election',
+  );
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phone.width);
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+});
+
+test('a wrong answer in a quiz links to its lesson, and a low score suggests another attempt', async ({
+  page,
+}) => {
+  await page.goto(`${file}?quiz=raft&seed=1&answers=yes.yes.yes.yes.yes.yes.yes.yes`);
+  await expect(page.getByRole('heading', { name: '4 of 8 correct' })).toBeVisible();
+  await expect(page.locator('.button.main')).toHaveText('Try again');
+  await page.getByRole('link', { name: 'See the lesson: The election restriction' }).click();
+  await expect(page).toHaveURL(/lesson=election-restriction/);
 });
 
 test('a summary draws its figures and leads to the lab', async ({ page }) => {
@@ -218,7 +243,7 @@ test('the table of contents marks a finished quiz as completed @full', async ({ 
   await page.getByRole('button', { name: 'Next' }).click();
   await page.getByRole('link', { name: 'All lessons' }).click();
   const raft = page.getByRole('region', { name: 'Raft' });
-  await expect(raft.getByRole('link', { name: 'Completed' })).toContainText('Quiz: Be the node');
+  await expect(raft.getByRole('link', { name: 'Completed' })).toContainText('Quiz Be the node');
 });
 
 test('a link to an unknown lesson shows a notice above the table of contents @full', async ({ page }) => {

@@ -8,6 +8,7 @@ import { startRunAndShowCluster } from '../classroom/lobby/StartPanel.js';
 import { requireControl } from '../cluster/cluster.js';
 import { createSimulationApi } from '../cluster/simulated/script-api.js';
 import { findLab, findLesson, findQuiz, summaryNames } from '../course/curriculum.js';
+import type { ButtonKind } from '../ui/Button.js';
 import { getAppElement, loadFonts, mountPage } from '../ui/mount-page.js';
 import { onFileDropped } from '../ui/platform/file-drop.js';
 import {
@@ -113,7 +114,8 @@ async function startQuiz(first: Route<'quiz'>): Promise<void> {
   const found = findQuiz(first.quiz);
   if (found === undefined) return showContents(first, first.quiz);
   const { QuizPage } = await import('../activities/quiz/views/QuizPage.js');
-  mountWithFonts(h(QuizPage, { ...found, first, nextLink: h(NextLink, { after: `quiz:${first.quiz}` }) }));
+  const renderNextLink = (kind: ButtonKind) => h(NextLink, { after: `quiz:${first.quiz}`, kind });
+  mountWithFonts(h(QuizPage, { ...found, first, renderNextLink }));
 }
 
 async function showSummary(route: Route<'summary'>): Promise<void> {

@@ -1,24 +1,51 @@
 import { readFileSync } from 'node:fs';
-import { listAssignments } from '@quorate/grader/assignments';
+import { listAssignments, listStages } from '@quorate/grader/assignments';
 import { describe, expect, it } from 'vitest';
 import { getModel } from '../../testing/lab-fuzzer/models.js';
 import { solutions } from '../../testing/labs/solutions.js';
 import { experimentStep, extractFunction } from '../activities/lesson/lesson.js';
 import { maxScenes } from '../room/state/document/lesson.js';
+import { assignmentsByLesson, listStageIds } from './assignments.js';
 import { course, findLesson, labs, units } from './curriculum.js';
+import { assignmentsText } from './text.js';
+import { courseAssignments } from './text.ko.js';
 
 it('gives every lesson its own id', () => {
   expect(new Set(course.map(({ id }) => id)).size).toBe(course.length);
 });
 
-it('links every assignment except Bracha’s broadcast to a lesson, and refers to no unknown lesson or assignment', () => {
-  const linked = Object.values(units).flatMap(({ lessons, assignments = {} }) => {
-    expect(Object.keys(lessons)).toEqual(expect.arrayContaining(Object.keys(assignments)));
-    return Object.values(assignments);
-  });
-  // No lesson teaches that protocol. The editor lists it with the other assignments.
-  expect(new Set([...linked, 'bracha'])).toEqual(new Set(listAssignments('en').map(({ id }) => id)));
-});
+it.each(['en', 'ko'] as const)(
+  'lists each of the grader’s assignments once, with its stages and its title in %s',
+  (language) => {
+    const { titles } = language === 'en' ? assignmentsText.value : courseAssignments;
+    const listed = Object.values(units).flatMap(({ assignments = [] }) => assignments);
+    const defined = listAssignments(language).map((assignment) => ({
+      id: assignment.id,
+      // The list omits the English in brackets.
+      title: assignment.title.replace(/\(.*\)$/, ''),
+      stages: listStages(assignment).map(({ id }) => id),
+    }));
+    const described = listed.map((id) => ({ id, title: titles[id], stages: listStageIds(id) }));
+    expect(described).toHaveLength(defined.length);
+    expect(described).toEqual(expect.arrayContaining(defined));
+  },
+);
+
+it.each(Object.entries(assignmentsByLesson))(
+  'links %s to a stage of an assignment in its unit',
+  (lesson, [name, stage = name]) => {
+    expect(Object.values(units).find(({ lessons }) => lesson in lessons)?.assignments).toContain(name);
+    expect(listStageIds(name)).toContain(stage);
+  },
+);
+
+it.each(Object.entries(units))(
+  'takes the cover of %s, and the lessons that its quiz links to, from that unit',
+  (_, unit) => {
+    const linked = [unit.cover, ...Object.values(unit.quiz?.lessons ?? {})];
+    expect(Object.keys(unit.lessons)).toEqual(expect.arrayContaining(linked));
+  },
+);
 
 it('runs at least 20 lessons on four tabs, and lets at least five switch a rule off', () => {
   expect(course.filter(({ lesson }) => lesson.nodeCount <= 4).length).toBeGreaterThanOrEqual(20);

@@ -3,6 +3,7 @@ import type { Lab } from '../activities/lab/lab.js';
 import type { CourseEntry, Lesson } from '../activities/lesson/lesson.js';
 import type { Quiz } from '../activities/quiz/quiz.js';
 import type { Curriculum } from '../classroom/curriculum.js';
+import { type AssignmentName, findAssignmentLink } from './assignments.js';
 import { atomicBroadcast } from './broadcast/atomic-broadcast/lesson.js';
 import { bestEffort } from './broadcast/best-effort/lesson.js';
 import { failureDetection } from './broadcast/failure-detection/lesson.js';
@@ -42,22 +43,23 @@ import { zabQuiz } from './zab/quiz/quiz.js';
 import { recoverZab } from './zab/recover-zab/lab.js';
 import { zabSynchronization } from './zab/synchronization/lesson.js';
 
-/** The lessons on one topic, with its labs and its quiz. */
+/** The lessons on one topic, with its labs, its quiz and its programming assignments. */
 type Unit = {
   /** The lessons in order, by the id that appears in URLs. */
   readonly lessons: { readonly [id: string]: Lesson };
-  /** Maps a lesson's id to the id of the programming assignment that is linked at the end of that lesson. */
-  readonly assignments?: { readonly [lesson: string]: string };
+  /** The id of the lesson whose question and its figure represent the unit in the table of contents. */
+  readonly cover: string;
   /** The labs, by the id that appears in URLs. */
   readonly labs?: { readonly [id: string]: Lab };
   readonly quiz?: Quiz;
+  readonly assignments?: readonly AssignmentName[];
 };
 
 export type UnitName = keyof typeof unitsText.value;
 
 /** The units in the order in which they are taught. */
 export const units: { readonly [name in UnitName]: Unit } = {
-  introduction: { lessons: { 'why-consensus': whyConsensus } },
+  introduction: { lessons: { 'why-consensus': whyConsensus }, cover: 'why-consensus', assignments: ['ping'] },
   broadcast: {
     lessons: {
       'best-effort': bestEffort,
@@ -66,14 +68,10 @@ export const units: { readonly [name in UnitName]: Unit } = {
       gossip,
       'atomic-broadcast': atomicBroadcast,
     },
-    assignments: {
-      'failure-detection': 'ping',
-      'best-effort': 'reliable-broadcast',
-      'reliable-broadcast': 'reliable-broadcast',
-      gossip: 'gossip',
-    },
+    cover: 'reliable-broadcast',
     labs: { 'get-the-message-through': getTheMessageThrough },
     quiz: broadcastQuiz,
+    assignments: ['reliable-broadcast', 'gossip'],
   },
   raft: {
     lessons: {
@@ -87,18 +85,10 @@ export const units: { readonly [name in UnitName]: Unit } = {
       'figure-8': figure8,
       'membership-change': membershipChange,
     },
-    assignments: {
-      'leader-election': 'election',
-      'split-vote': 'election',
-      'log-replication': 'raft',
-      'election-restriction': 'raft',
-      'log-repair': 'raft',
-      'network-partition': 'raft',
-      'recovery-and-duplicates': 'raft',
-      'figure-8': 'raft',
-    },
+    cover: 'network-partition',
     labs: { 'crash-raft': crashRaft },
     quiz: raftQuiz,
+    assignments: ['election', 'raft'],
   },
   paxos: {
     lessons: {
@@ -106,15 +96,13 @@ export const units: { readonly [name in UnitName]: Unit } = {
       'competing-proposers': competingProposers,
       'accepted-value-survives': acceptedValueSurvives,
     },
-    assignments: {
-      'choosing-one-value': 'paxos',
-      'competing-proposers': 'paxos',
-      'accepted-value-survives': 'paxos',
-    },
+    cover: 'accepted-value-survives',
     quiz: paxosQuiz,
+    assignments: ['paxos'],
   },
   multiPaxos: {
     lessons: { 'stable-leader': stableLeader, leases },
+    cover: 'leases',
     labs: { 'agree-with-paxos': agreeWithPaxos },
   },
   zab: {
@@ -123,6 +111,7 @@ export const units: { readonly [name in UnitName]: Unit } = {
       'zab-discovery': zabDiscovery,
       'zab-synchronization': zabSynchronization,
     },
+    cover: 'zab-broadcast',
     labs: { 'recover-zab': recoverZab },
     quiz: zabQuiz,
   },
@@ -133,14 +122,10 @@ export const units: { readonly [name in UnitName]: Unit } = {
       'why-3f-plus-1': whyThreeFPlusOne,
       'cost-of-byzantine-tolerance': costOfByzantineTolerance,
     },
-    assignments: {
-      'three-phases': 'pbft',
-      'byzantine-primary': 'pbft',
-      'why-3f-plus-1': 'pbft',
-      'cost-of-byzantine-tolerance': 'pbft',
-    },
+    cover: 'byzantine-primary',
     labs: { 'break-pbft': breakPbft },
     quiz: pbftQuiz,
+    assignments: ['bracha', 'pbft'],
   },
 };
 export const unitNames = Object.keys(units) as readonly UnitName[];
@@ -156,7 +141,7 @@ export const course: readonly CourseEntry[] = unitNames.flatMap((name) => {
     lesson,
     unit,
     number: i + 1,
-    assignment: units[name].assignments?.[id],
+    assignment: findAssignmentLink(id),
   }));
 });
 
@@ -175,9 +160,9 @@ export function findLab(id: string | null): Lab | undefined {
   return id === null ? undefined : getOwn(labs, id);
 }
 
-/** Returns a unit's quiz and a function that returns the unit's title, or undefined if there is no such quiz. */
+/** Returns a unit's quiz with what its page needs from the course, or undefined if there is no such quiz. */
 export function findQuiz(unit: string) {
   const name = unitNames.find((each) => each === unit);
   const quiz = name && units[name].quiz;
-  return name && quiz && { quiz, getUnitTitle: () => unitsText.value[name].title };
+  return name && quiz && { quiz, findLesson, getUnitTitle: () => unitsText.value[name].title };
 }

@@ -8,13 +8,27 @@ import type {
 } from './text.js';
 
 export const units: typeof english.unitsText.value = {
-  introduction: { title: '들어가며', summary: '데이터 사본에 프로토콜이 필요한 이유.' },
-  broadcast: { title: '브로드캐스트', summary: '송신자가 전송 도중에 다운되면 누가 메시지를 받을까요?' },
-  raft: { title: 'Raft', summary: '래프트의 리더 선출, 네트워크 파티션, 서로 다른 로그.' },
-  paxos: { title: 'Paxos', summary: '팍소스에서는 누가 제안하든 값은 하나만 선택됩니다.' },
-  multiPaxos: { title: 'Multi-Paxos', summary: '안정된 리더, 리스, 시계 드리프트.' },
-  zab: { title: 'ZAB', summary: '주키퍼(ZooKeeper)가 장애를 복구하고 순서를 지키는 방법.' },
-  pbft: { title: 'PBFT', summary: '비잔틴 노드, 그리고 3f + 1개가 필요한 이유.' },
+  introduction: { title: '들어가며', question: '장애가 없으면 두 사본은 언제나 같을까요?' },
+  broadcast: { title: '브로드캐스트', question: '송신자가 전송 도중에 다운되면 누가 메시지를 받을까요?' },
+  raft: { title: 'Raft', question: '네트워크가 갈라져 리더가 둘입니다. 다시 연결되면 어떻게 될까요?' },
+  paxos: { title: 'Paxos', question: '제안자가 도중에 다운되면 그 값은 어떻게 될까요?' },
+  multiPaxos: { title: 'Multi-Paxos', question: '리더의 시계가 느리게 가도 리더의 답을 믿을 수 있을까요?' },
+  zab: { title: 'ZAB', question: '느린 팔로워가 있으면 ZooKeeper는 언제까지 기다릴까요?' },
+  pbft: { title: 'PBFT', question: '프라이머리가 거짓말을 해도 나머지가 합의할 수 있을까요?' },
+};
+
+export const courseAssignments: typeof english.assignmentsText.value = {
+  titles: {
+    ping: '핑',
+    'reliable-broadcast': '신뢰성 브로드캐스트',
+    gossip: '메시지를 아끼는 가십',
+    election: '리더 선출',
+    raft: 'Raft',
+    paxos: '단일 값 Paxos',
+    bracha: 'Bracha의 비잔틴 브로드캐스트',
+    pbft: 'PBFT',
+  },
+  stage: (title, number) => `${title} ${number}단계`,
 };
 
 export const broadcastFigure: typeof broadcastFigureText.value = {

@@ -1,13 +1,27 @@
 import { defineText } from '../ui/text/language.js';
 
 export const unitsText = defineText('units', {
-  introduction: { title: 'Introduction', summary: 'Why copies of data need a protocol.' },
-  broadcast: { title: 'Broadcast', summary: 'The sender crashes halfway. Who gets the message?' },
-  raft: { title: 'Raft', summary: 'Elections, partitions, and logs that disagree.' },
-  paxos: { title: 'Paxos', summary: 'One value, chosen once among competing proposals.' },
-  multiPaxos: { title: 'Multi-Paxos', summary: 'A stable leader, leases, and a clock that drifts.' },
-  zab: { title: 'ZAB', summary: 'How ZooKeeper recovers and keeps order.' },
-  pbft: { title: 'PBFT', summary: 'Byzantine nodes, and why it takes 3f + 1.' },
+  introduction: { title: 'Introduction', question: 'Nothing fails. Do two copies still agree?' },
+  broadcast: { title: 'Broadcast', question: 'The sender crashes halfway. Who gets the message?' },
+  raft: { title: 'Raft', question: 'A partition leaves two leaders. What happens when it heals?' },
+  paxos: { title: 'Paxos', question: 'A proposer crashes halfway. What becomes of its value?' },
+  multiPaxos: { title: 'Multi-Paxos', question: 'The leader’s clock is slow. Can you trust its answer?' },
+  zab: { title: 'ZAB', question: 'One follower is slow. How long does ZooKeeper wait?' },
+  pbft: { title: 'PBFT', question: 'The primary lies. Can the others still agree?' },
+});
+
+export const assignmentsText = defineText('courseAssignments', {
+  titles: {
+    ping: 'Ping',
+    'reliable-broadcast': 'Reliable broadcast',
+    gossip: 'Gossip on a budget',
+    election: 'Leader election',
+    raft: 'Raft',
+    paxos: 'Single-decree Paxos',
+    bracha: 'Bracha’s Byzantine broadcast',
+    pbft: 'PBFT',
+  },
+  stage: (title: string, number: number) => `${title}, stage ${number}`,
 });
 
 export const broadcastFigureText = defineText('broadcastFigure', {

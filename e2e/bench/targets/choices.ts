@@ -29,7 +29,7 @@ export async function measureChoices(url: string): Promise<Record<'choices' | 'd
 
 async function listLessons(page: Page, url: string): Promise<ReadonlySet<string>> {
   await page.goto(`${url}/playground/`);
-  await page.locator('.lesson-card').first().waitFor({ state: 'attached' });
+  await page.locator('.lesson-row').first().waitFor({ state: 'attached' });
   return new Set(
     await page.evaluate(() =>
       [...document.links].flatMap(({ search }) => new URLSearchParams(search).get('lesson') ?? []),

@@ -159,6 +159,13 @@ export function defineLesson<Text extends LessonText, Types extends LessonFacts,
   return { ...script, text: computed(() => ({ ...text.value, ...translated.value })) };
 }
 
+/** The ids of a programming assignment and of one of its stages, if it has several. */
+export type AssignmentLink = {
+  readonly assignment: string;
+  readonly stage: string | null;
+  getTitle(): string;
+};
+
 /** A lesson and its place in the course. */
 export type CourseEntry = {
   readonly id: string;
@@ -166,8 +173,8 @@ export type CourseEntry = {
   readonly unit: { readonly id: string; readonly lessonCount: number; getTitle(): string };
   /** The lesson's position in its unit, from 1. */
   readonly number: number;
-  /** The id of the programming assignment that is linked at the end of the lesson. */
-  readonly assignment: string | undefined;
+  /** The programming assignment that is linked at the end of the lesson. */
+  readonly assignment: AssignmentLink | undefined;
 };
 
 /**

@@ -36,7 +36,7 @@ export const lessonPlayer: typeof playerText.value = {
   catchingUp: '불러오는 중…',
   running: '느리게 재생 중…',
   showCode: '코드 보기',
-  writeIt: '직접 구현하기',
+  writeIt: (assignment) => `직접 구현하기: ${assignment}`,
   pause: '일시정지',
   play: '재생',
   replay: '다시 재생',

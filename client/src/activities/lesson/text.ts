@@ -37,7 +37,7 @@ export const playerText = defineText('lessonPlayer', {
   catchingUp: 'Catching up…',
   running: 'Running in slow motion…',
   showCode: 'See the code',
-  writeIt: 'Write your own',
+  writeIt: (assignment: string) => `Implement it: ${assignment}`,
   pause: 'Pause',
   play: 'Play',
   replay: 'Play again',

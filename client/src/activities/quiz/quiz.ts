@@ -52,6 +52,8 @@ type QuizDefinition<Roles, Situations, Rule extends string> = {
    * which one is picked at random.
    */
   readonly rules: { readonly [rule in Rule]: readonly (readonly NoInfer<keyof Situations>[])[] };
+  /** The id of the lesson that explains each rule. A wrong answer links to it. */
+  readonly lessons: { readonly [rule in NoInfer<Rule>]: string };
   readonly text: ReadonlySignal<
     NoInfer<
       QuizOverview<Rule> & {
@@ -74,6 +76,8 @@ export type Question = QuestionText & {
 /** A quiz in which the learner plays one node and chooses its response to each incoming message. */
 export type Quiz = {
   readonly text: ReadonlySignal<QuizOverview>;
+  /** The id of the lesson that explains each rule. */
+  readonly lessons: { readonly [rule: string]: string };
   /** Runs the protocol and returns the questions. The same seed gives the same questions in any language. */
   generate(seed: number): Promise<readonly Question[]>;
 };
@@ -85,7 +89,7 @@ export function defineQuiz<
   Roles,
   Situations extends { readonly [Name in keyof Situations]: Situation },
   Rule extends string,
->({ setUp, cases, rules, text, renderFigure }: QuizDefinition<Roles, Situations, Rule>) {
+>({ setUp, cases, rules, lessons, text, renderFigure }: QuizDefinition<Roles, Situations, Rule>) {
   /** Runs one case in a new cluster. */
   const play = async (name: keyof Situations, random: RandomState): Promise<Situations[keyof Situations]> => {
     const stage = createQuizStage(random);
@@ -108,7 +112,7 @@ export function defineQuiz<
     }
     return questions;
   };
-  return { text, generate, play };
+  return { text, lessons, generate, play };
 }
 
 function cycleExampleValues(random: RandomState): NextValue {

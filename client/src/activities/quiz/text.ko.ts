@@ -12,6 +12,7 @@ export const quiz: typeof quizText.value = {
   score: (correct, count) => `${count}문제 중 ${correct}문제 정답`,
   marks: { correct: '정답', incorrect: '오답' },
   review: '틀린 문제 다시 보기',
+  lesson: (title) => `레슨에서 확인하기: ${title}`,
   again: '다시 풀기',
   values: {
     tea: '녹차',

@@ -13,6 +13,7 @@ export const quizText = defineText('quiz', {
   score: (correct: number, count: number) => `${correct} of ${count} correct`,
   marks: { correct: 'Correct', incorrect: 'Incorrect' },
   review: 'Review what you missed',
+  lesson: (title: string) => `See the lesson: ${title}`,
   again: 'Try again',
   /** Example values, short enough that five fit side by side on a phone. */
   values: {

@@ -2,35 +2,20 @@ import { formatRoute, isOfflineFile } from '../../ui/platform/routes.js';
 import { SiteHeader } from '../../workbench/frame/SiteHeader.js';
 import { contentsText } from './text.js';
 import './contents.css';
-import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { CourseEntry } from '../../activities/lesson/lesson.js';
-import {
-  type CourseItem,
-  isCompleted,
-  listBookmarks,
-  listCompleted,
-  resetProgress,
-} from '../../activities/progress.js';
+import { isCompleted, listBookmarks, listCompleted, resetProgress } from '../../activities/progress.js';
 import { setCurriculum } from '../../classroom/curriculum.js';
 import { currentPlan } from '../../classroom/plans/plan.js';
 import { Rehearsal } from '../../classroom/plans/Rehearsal.js';
 import { plansText } from '../../classroom/plans/text.js';
-import { course, curriculum, type UnitName, unitNames } from '../../course/curriculum.js';
+import { course, curriculum, unitNames } from '../../course/curriculum.js';
 import { unitsText } from '../../course/text.js';
 import { Button } from '../../ui/Button.js';
-import { CheckIcon } from '../../ui/icons.js';
 import { Menu } from '../../ui/Menu.js';
 import { scrollIntoView } from '../../ui/platform/scroll-into-view.js';
-import { topBarText } from '../../workbench/frame/text.js';
-import {
-  type CourseCard,
-  findResumePosition,
-  getComparison,
-  listKeyTerms,
-  listUnitReview,
-  suggestLesson,
-} from './course-items.js';
+import { findResumePosition, getComparison, suggestLesson } from './course-items.js';
+import { ItemRow, UnitSection } from './UnitSection.js';
 
 type ContentsPageProps = {
   /** Set if the URL names an unknown lesson or lab. */
@@ -62,7 +47,7 @@ setCurriculum(curriculum);
 
 const isLessonCompleted = ({ id }: CourseEntry): boolean => isCompleted(`lesson:${id}`);
 
-/** Lists the units of the course with their lessons, summaries, labs and quizzes, and marks the completed ones. */
+/** Lists the units of the course, and marks what the learner has completed. */
 function TableOfContents() {
   const text = contentsText.value;
   // The plan is for teachers, so it comes last unless one is open already.
@@ -72,55 +57,40 @@ function TableOfContents() {
       <header class="contents-header">
         <div>
           <h1>{text.title}</h1>
-          <p class="muted">
-            {text.intro} {text.about}
-          </p>
+          <p class="muted">{text.intro}</p>
         </div>
-        <a class="button" href={formatRoute('editor', {})}>
-          {topBarText.value.writeProtocol}
-        </a>
         <SuggestedLessonLink />
       </header>
-      <div class="contents-tools">
-        <nav class="buttons" aria-label={text.units}>
-          {unitNames.map((unit) => (
-            <a key={unit} class="button quiet" href={`#${unit}`}>
-              {unitsText.value[unit].title}
-            </a>
-          ))}
-        </nav>
-        <div class="buttons">
-          <ResetProgress />
-        </div>
-      </div>
+      <nav class="contents-units" aria-label={text.units}>
+        {unitNames.map((unit) => (
+          <a key={unit} class="button quiet" href={`#${unit}`}>
+            {unitsText.value[unit].title}
+          </a>
+        ))}
+      </nav>
       {hadPlan && <ClassPlan />}
       {unitNames.map((unit) => (
         <UnitSection key={unit} unit={unit} />
       ))}
-      <section id="comparison" class="contents-unit" aria-label={text.conclusion}>
-        <div class="unit-heading">
-          <h2>{text.conclusion}</h2>
-        </div>
-        <ol class="unit-lessons">
-          <ItemCard {...getComparison()} />
-        </ol>
+      <section id="comparison" class="contents-end" aria-label={text.conclusion}>
+        <h2>{text.conclusion}</h2>
+        <ul>
+          <ItemRow {...getComparison()} />
+        </ul>
       </section>
-      {!isOfflineFile && (
-        <section class="contents-unit">
-          <div class="unit-heading">
-            <h2>{text.more}</h2>
-          </div>
-          <div class="unit-lessons">
-            <a
-              class="panel contents-card"
-              href={`${formatRoute('contents', {})}../file/playground/index.html`}
-              download="quorate-playground.html"
-            >
-              <CardText {...text.offline} />
-            </a>
-          </div>
-        </section>
-      )}
+      <div class="buttons">
+        {!isOfflineFile && (
+          <a
+            class="button quiet"
+            href={`${formatRoute('contents', {})}../file/playground/index.html`}
+            download="quorate-playground.html"
+            title={text.offline.summary}
+          >
+            {text.offline.title}
+          </a>
+        )}
+        <ResetProgress />
+      </div>
       {!hadPlan && <ClassPlan />}
     </section>
   );
@@ -161,108 +131,6 @@ function ClassPlan() {
         </div>
       )}
     </>
-  );
-}
-
-function ItemCard({ item, url, title, summary }: CourseCard) {
-  return (
-    <li>
-      <a class="panel contents-card" href={url}>
-        <ProgressMark item={item} />
-        <CardText title={title} summary={summary} />
-      </a>
-    </li>
-  );
-}
-
-function UnitSection({ unit }: { readonly unit: UnitName }) {
-  const text = contentsText.value;
-  const { title, summary } = unitsText.value[unit];
-  const lessons = course.filter((entry) => entry.unit.id === unit);
-  return (
-    <section id={unit} class="contents-unit" aria-label={title}>
-      <div class="unit-heading">
-        <h2>{title}</h2>
-        <p class="muted">{summary}</p>
-        <p class="hint">{text.progress(lessons.filter(isLessonCompleted).length, lessons.length)}</p>
-        <KeyTermIndex unit={unit} />
-      </div>
-      <ol class="unit-lessons">
-        {lessons.map((entry) => (
-          <LessonCard key={entry.id} entry={entry} />
-        ))}
-        {listUnitReview(unit).map((card) => (
-          <ItemCard key={card.item} {...card} />
-        ))}
-      </ol>
-    </section>
-  );
-}
-
-/** A lesson's card. If the learner left the lesson partway, it resumes there and has a second link that starts over. */
-function LessonCard({ entry }: { readonly entry: CourseEntry }) {
-  const text = contentsText.value;
-  const { id, lesson, number } = entry;
-  const { title, summary } = lesson.text.value;
-  const position = findResumePosition(entry, listBookmarks());
-  return (
-    <li class="lesson-card">
-      <a class="panel contents-card" href={formatRoute('lesson', { lesson: id, ...position })}>
-        <ProgressMark item={`lesson:${id}`} number={number} />
-        <CardText title={title} summary={summary}>
-          {position !== undefined && (
-            <span class="card-resume">{text.resumeAt(position.step, Object.keys(lesson.steps).length)}</span>
-          )}
-        </CardText>
-      </a>
-      {position !== undefined && (
-        <a
-          class="card-start-over"
-          href={formatRoute('lesson', { lesson: id })}
-          aria-label={`${text.startOver}: ${title}`}
-        >
-          {text.startOver}
-        </a>
-      )}
-    </li>
-  );
-}
-
-/** A folded list of a unit's key terms. Each links to the step that shows it. */
-function KeyTermIndex({ unit }: { readonly unit: UnitName }) {
-  return (
-    <details class="unit-terms">
-      <summary>{contentsText.value.keyTerms}</summary>
-      <ul>
-        {listKeyTerms(unit).map(({ term, url }) => (
-          <li key={term}>
-            <a href={url}>{term}</a>
-          </li>
-        ))}
-      </ul>
-    </details>
-  );
-}
-
-function CardText(props: {
-  readonly title: string;
-  readonly summary: string;
-  readonly children?: ComponentChildren;
-}) {
-  return (
-    <span class="card-text">
-      <strong>{props.title}</strong> <span class="muted">{props.summary}</span> {props.children}
-    </span>
-  );
-}
-
-/** A circle with a tick if the item has been completed, and otherwise with its number, if it has one. */
-function ProgressMark({ item, number }: { readonly item: CourseItem; readonly number?: number }) {
-  if (!isCompleted(item)) return <span class="progress-mark">{number}</span>;
-  return (
-    <span class="progress-mark completed" role="img" aria-label={contentsText.value.completed}>
-      <CheckIcon />
-    </span>
   );
 }
 

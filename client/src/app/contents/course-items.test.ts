@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findNextItem, listKeyTerms, suggestLesson } from './course-items.js';
+import { findNextItem, listAssignmentsAfter, listKeyTerms, suggestLesson } from './course-items.js';
 
 it.each([
   ['summary:introduction', 'Next unit: Broadcast', 'playground/?lesson=best-effort'],
@@ -13,6 +13,14 @@ it.each([
   ['quiz:pbft', 'Compare the protocols', 'playground/?summary=comparison'],
 ] as const)('leads from %s to "%s"', (item, label, url) => {
   expect(findNextItem(item)).toMatchObject({ label, url });
+});
+
+it.each([
+  ['summary:introduction', ['Ping']],
+  ['summary:raft', []],
+  ['quiz:raft', ['Leader election', 'Raft']],
+] as const)('offers a unit’s assignments only at its end: after %s, %j', (item, titles) => {
+  expect(listAssignmentsAfter(item).map(({ title }) => title)).toEqual(titles);
 });
 
 it('finds nothing after the comparison', () => {

@@ -1,38 +1,72 @@
 import type { CourseEntry } from '../../activities/lesson/lesson.js';
-import type { Bookmark, CourseItem } from '../../activities/progress.js';
+import { type Bookmark, type CourseItem, isCompleted } from '../../activities/progress.js';
+import { listStageIds } from '../../course/assignments.js';
 import { course, type UnitName, unitNames, units } from '../../course/curriculum.js';
-import { unitsText } from '../../course/text.js';
+import { assignmentsText, unitsText } from '../../course/text.js';
+import { hasPassed } from '../../editor/progress.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { contentsText } from './text.js';
 
 /** An item on the path through the course. `label` is the text of the Next button that leads to it. */
 type CourseLink = { readonly item: CourseItem; readonly url: string; readonly label: string };
-export type CourseCard = CourseLink & { readonly title: string; readonly summary: string };
+
+/** A row of the table of contents that is not a lesson. */
+export type ContentsRow = {
+  readonly kind: 'summary' | 'lab' | 'quiz' | 'assignment';
+  readonly url: string;
+  readonly title: string;
+  readonly isCompleted: boolean;
+};
+
+type ReviewItem = CourseLink & ContentsRow;
 
 /** Returns what follows a unit's lessons: its summary, its labs and its quiz. */
-export function listUnitReview(unit: UnitName): readonly CourseCard[] {
+export function listUnitReview(unit: UnitName): readonly ReviewItem[] {
   const text = contentsText.value;
-  const labs = Object.entries(units[unit].labs ?? {}).map(([id, lab]): CourseCard => {
-    const { title, summary } = lab.text.value;
-    return {
-      item: `lab:${id}`,
-      url: formatRoute('lab', { lab: id }),
-      label: text.next.lab,
-      title: text.lab(title),
-      summary,
-    };
-  });
-  const quiz: CourseCard = { item: `quiz:${unit}`, url: formatRoute('quiz', { quiz: unit }), ...text.quiz };
+  const labs = Object.entries(units[unit].labs ?? {}).map(([id, lab]) =>
+    createReviewItem('lab', id, { title: lab.text.value.title, label: text.next.lab }),
+  );
   return [
-    { item: `summary:${unit}`, url: formatRoute('summary', { summary: unit }), ...text.summary },
+    createReviewItem('summary', unit, text.summary),
     ...labs,
-    ...(units[unit].quiz === undefined ? [] : [quiz]),
+    ...(units[unit].quiz === undefined ? [] : [createReviewItem('quiz', unit, text.quiz)]),
   ];
 }
 
-export function getComparison(): CourseCard {
-  const url = formatRoute('summary', { summary: 'comparison' });
-  return { item: 'summary:comparison', url, ...contentsText.value.comparison };
+export function getComparison(): ReviewItem {
+  return createReviewItem('summary', 'comparison', contentsText.value.comparison);
+}
+
+function createReviewItem(
+  kind: 'summary' | 'lab' | 'quiz',
+  id: string,
+  { title, label }: { readonly title: string; readonly label: string },
+): ReviewItem {
+  const item = `${kind}:${id}` as const;
+  const url = formatRoute(kind, { lab: id, quiz: id, summary: id });
+  return { kind, item, url, title, label, isCompleted: isCompleted(item) };
+}
+
+export function listUnitAssignments(unit: UnitName): readonly ContentsRow[] {
+  return (units[unit].assignments ?? []).map((assignment) => ({
+    kind: 'assignment',
+    url: formatRoute('editor', { assignment }),
+    title: assignmentsText.value.titles[assignment],
+    isCompleted: listStageIds(assignment).every((stage) => hasPassed(assignment, stage)),
+  }));
+}
+
+/** Returns the assignments of the unit that ends with an item, or none if no unit does. */
+export function listAssignmentsAfter(item: CourseItem): readonly ContentsRow[] {
+  const unit = unitNames.find((name) => listUnitReview(name).at(-1)?.item === item);
+  return unit === undefined ? [] : listUnitAssignments(unit);
+}
+
+/** Returns the step that represents a unit. It is a prediction, so its figure gives no answer away. */
+export function getCover(unit: UnitName): { readonly lesson: string; readonly step: number } {
+  const { cover, lessons } = units[unit];
+  const steps = Object.values(lessons[cover]?.steps ?? {});
+  return { lesson: cover, step: steps.findIndex(({ answer }) => answer !== undefined) + 1 };
 }
 
 /** Returns a unit's key terms in the order of the course, each with the URL of the step that shows it. */

@@ -1,12 +1,11 @@
 import type { contentsText } from './text.js';
 
 export const contents: typeof contentsText.value = {
-  intro: '레슨마다 실제 프로토콜이 시뮬레이션 클러스터에서 실행됩니다. 결과를 먼저 예측하고 확인해 보세요.',
+  intro: '레슨은 하나에 3분쯤 걸립니다. 결과를 예측하고, 실제 프로토콜로 확인하고, 직접 실험해 보세요.',
   notFound: (id) => `“${id}” 레슨이나 실습은 없습니다. 아래 목록에서 고르세요.`,
   challengesRemoved:
     '도전 과제와 답 확인 기능은 없어졌습니다. 아래에서 같은 주제의 실습, 레슨, 퀴즈를 고르세요. 이미 제출된 답은 Quorate 1.1이나 그 버전의 오프라인 파일에서 확인할 수 있습니다.',
-  title: '레슨',
-  about: '하나에 3분쯤 걸립니다. 혼자서도, 수업에서도 할 수 있습니다.',
+  title: '학습 과정',
   start: (title) => `시작하기: ${title}`,
   continue: (title) => `이어서 하기: ${title}`,
   resume: (title, step) => `이어서 하기: ${title}, ${step}번째 장면`,
@@ -20,33 +19,20 @@ export const contents: typeof contentsText.value = {
     done: '진도를 초기화했습니다.',
   },
   units: '주제',
-  progress: (completed, count) => (completed === 0 ? `레슨 ${count}개` : `${count}개 중 ${completed}개 완료`),
   completed: '완료',
   keyTerms: '핵심 용어 찾아보기',
-  summary: {
-    title: '요약',
-    summary: '규칙, 핵심 그림, 흔한 오해를 인쇄용 한 장에 담았습니다.',
-    label: '요약 읽기',
-  },
-  lab: (title) => `실습: ${title}`,
-  quiz: {
-    title: '퀴즈: 노드가 되어 보기',
-    summary: '메시지마다 노드가 어떻게 응답해야 할지 판단합니다.',
-    label: '퀴즈 풀기',
-  },
-  comparison: {
-    title: '프로토콜 비교',
-    summary: 'Paxos, Multi-Paxos, ZAB, Raft, PBFT의 설계와 비용, 선택 기준.',
-    label: '프로토콜 비교하기',
-  },
+  kinds: { summary: '요약', lab: '실습', quiz: '퀴즈', assignment: '프로그래밍 과제' },
+  summary: { title: '한 장으로 복습하기', label: '요약 읽기' },
+  quiz: { title: '노드가 되어 보기', label: '퀴즈 풀기' },
+  comparison: { title: '프로토콜 비교와 선택 기준', label: '프로토콜 비교하기' },
   conclusion: '마무리',
   print: '인쇄',
   next: {
     lesson: '다음 레슨',
     lab: '실습 시작',
     unit: (title) => `다음 단원: ${title}`,
+    assignment: (title) => `과제: ${title}`,
   },
-  more: '더 해 보기',
   offline: {
     title: '오프라인 파일로 저장',
     summary: '전체 과정을 파일 하나에 담았습니다. 네트워크 없이 어느 컴퓨터에서나 열립니다.',

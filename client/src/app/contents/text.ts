@@ -1,13 +1,12 @@
 import { defineText } from '../../ui/text/language.js';
-import { formatCount } from '../../ui/text/sentence.js';
 
 export const contentsText = defineText('contents', {
-  intro: 'Each lesson runs a real protocol in a simulated cluster. Predict what happens, then watch.',
+  intro:
+    'Predict what happens, watch the real protocol, and then try to break it. A lesson takes about three minutes.',
   notFound: (id: string) => `There is no lesson or lab called “${id}”. Choose one from the list below.`,
   challengesRemoved:
     'Challenges and their homework checker have been removed. Choose a lab, lesson or quiz on the same topic below. To check a solution that was already handed in, use Quorate 1.1 or its offline copy.',
-  title: 'Lessons',
-  about: 'About three minutes each, alone or with a class.',
+  title: 'Course',
   start: (title: string) => `Start: ${title}`,
   continue: (title: string) => `Continue: ${title}`,
   resume: (title: string, step: number) => `Resume: ${title}, step ${step}`,
@@ -21,34 +20,20 @@ export const contentsText = defineText('contents', {
     done: 'Progress was reset.',
   },
   units: 'Topics',
-  progress: (completed: number, count: number) =>
-    completed === 0 ? formatCount(count, 'lesson') : `${completed} of ${count} completed`,
   completed: 'Completed',
   keyTerms: 'Key terms',
-  summary: {
-    title: 'Summary',
-    summary: 'The rules, key figures and misconceptions, on one page to print.',
-    label: 'Read the summary',
-  },
-  lab: (title: string) => `Lab: ${title}`,
-  quiz: {
-    title: 'Quiz: Be the node',
-    summary: 'Decide how a node must respond to each message.',
-    label: 'Take the quiz',
-  },
-  comparison: {
-    title: 'The protocols compared',
-    summary: 'Paxos, Multi-Paxos, ZAB, Raft and PBFT: design, cost, and when to use which.',
-    label: 'Compare the protocols',
-  },
+  kinds: { summary: 'Summary', lab: 'Lab', quiz: 'Quiz', assignment: 'Programming assignment' },
+  summary: { title: 'The unit on one page', label: 'Read the summary' },
+  quiz: { title: 'Be the node', label: 'Take the quiz' },
+  comparison: { title: 'The protocols compared, and when to use which', label: 'Compare the protocols' },
   conclusion: 'Conclusion',
   print: 'Print',
   next: {
     lesson: 'Next lesson',
     lab: 'Start the lab',
     unit: (title: string) => `Next unit: ${title}`,
+    assignment: (title: string) => `Assignment: ${title}`,
   },
-  more: 'More',
   offline: {
     title: 'Save offline copy',
     summary: 'The whole course in a single file that opens on any computer, without a network.',

@@ -1,20 +1,17 @@
 import { type ComponentChild, h } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect } from 'preact/hooks';
 import { keepFormulasTogether } from '../../activities/glossary/terms.js';
-import { LessonSession } from '../../activities/lesson/lesson-session.js';
-import type { ShownFigure } from '../../activities/lesson/use-snapshot.js';
 import { markCompleted } from '../../activities/progress.js';
-import { findLesson } from '../../course/curriculum.js';
 import { findSummary, type SummaryFigure, type SummaryNode } from '../../course/summaries.js';
 import { FigureView } from '../../figure/FigureView.js';
 import { minCanvases } from '../../figure/figure.js';
 import { Button } from '../../ui/Button.js';
 import { formatRoute } from '../../ui/platform/routes.js';
-import { language } from '../../ui/text/language.js';
 import { PageHeader } from '../../workbench/frame/Header.js';
 import { topBarText } from '../../workbench/frame/text.js';
 import { NextLink } from '../contents/NextLink.js';
 import { contentsText } from '../contents/text.js';
+import { useStepFigure } from '../contents/use-step-figure.js';
 import { printInLightTheme } from './print-theme.js';
 import './summary.css';
 
@@ -29,8 +26,7 @@ export function SummaryPage({ name }: { readonly name: string }) {
           <span aria-hidden="true">←</span> {topBarText.value.allLessons}
         </a>
       </PageHeader>
-      {/* The figures must be simulated again, because their example values depend on the language. */}
-      <main key={language.value} class="summary-page">
+      <main class="summary-page">
         {findSummary(name)?.map(renderNode)}
         <div class="buttons summary-controls">
           <Button onClick={() => print()}>{contentsText.value.print}</Button>
@@ -50,12 +46,9 @@ function renderNode(node: SummaryNode): ComponentChild {
   return h(node.tag, node.tag === 'table' ? { tabindex: 0 } : null, children);
 }
 
-/** Simulates a lesson up to a step, and shows that step's figure with a caption that links to it. */
+/** Shows a step's figure with a caption that links to it. */
 function StepFigure({ lesson, step, children }: SummaryFigure) {
-  const [figure, setFigure] = useState<ShownFigure | null>(null);
-  useEffect(() => {
-    simulateFigure(lesson, step).then(setFigure, reportError);
-  }, [lesson, step]);
+  const figure = useStepFigure(lesson, step);
   return (
     <div>
       <div
@@ -72,12 +65,4 @@ function StepFigure({ lesson, step, children }: SummaryFigure) {
       <a href={formatRoute('lesson', { lesson, step })}>{children}</a>
     </div>
   );
-}
-
-async function simulateFigure(lesson: string, step: number): Promise<ShownFigure | null> {
-  const entry = findLesson(lesson);
-  if (entry === undefined) throw new Error(`The course has no lesson "${lesson}".`);
-  const session = new LessonSession(entry);
-  await session.replayTo({ step, choices: {} });
-  return session.getFigure();
 }

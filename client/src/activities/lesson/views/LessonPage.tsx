@@ -151,8 +151,8 @@ function Sources({ entry: { lesson, assignment } }: Pick<LessonSession, 'entry'>
   return (
     <div class="lesson-sources">
       {assignment !== undefined && (
-        <a class="lesson-link" href={formatRoute('editor', { assignment })}>
-          {playerText.value.writeIt}
+        <a class="lesson-link" href={formatRoute('editor', assignment)}>
+          {playerText.value.writeIt(assignment.getTitle())}
         </a>
       )}
       <PlaygroundLink lesson={lesson} />

@@ -1,13 +1,17 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
+import type { CourseEntry } from '../../lesson/lesson.js';
 import type { Question, Quiz } from '../quiz.js';
 import { quizText } from '../text.js';
+import { RuleSources } from './RuleSources.js';
 import './quiz.css';
 
 type Props = {
   readonly quiz: Quiz;
   readonly question: Question;
+  /** The lesson that explains the question's rule. */
+  readonly lesson: CourseEntry | undefined;
   readonly isFirst: boolean;
   /** The learner's answer, or null if there is none yet. */
   readonly given: string | null;
@@ -16,7 +20,7 @@ type Props = {
 };
 
 /** One question: an incoming message, the node's state and the possible responses. */
-export function QuestionView({ quiz, question, isFirst, given, onAnswer, onNext }: Props) {
+export function QuestionView({ quiz, question, lesson, isFirst, given, onAnswer, onNext }: Props) {
   const text = quizText.value;
   const { task, glossaryTitle, glossary } = quiz.text.value;
   return (
@@ -51,7 +55,7 @@ export function QuestionView({ quiz, question, isFirst, given, onAnswer, onNext 
           </Button>
         ))}
       </div>
-      <Verdict question={question} given={given} onNext={onNext} />
+      <Verdict question={question} lesson={lesson} given={given} onNext={onNext} />
       <details class="quiz-glossary" open={isFirst}>
         <summary>{glossaryTitle}</summary>
         {glossary.map((line) => (
@@ -72,7 +76,12 @@ function ChoiceMark({ isCorrect }: { readonly isCorrect: boolean }) {
 }
 
 /** Shows the protocol's answer and the reason for it, once the learner has answered. */
-function Verdict({ question, given, onNext }: Pick<Props, 'question' | 'given' | 'onNext'>) {
+function Verdict({
+  question,
+  lesson,
+  given,
+  onNext,
+}: Pick<Props, 'question' | 'lesson' | 'given' | 'onNext'>) {
   const text = quizText.value;
   const { answer, choices, explanation, rule } = question;
   const verdict = useRef<HTMLDivElement>(null);
@@ -89,7 +98,7 @@ function Verdict({ question, given, onNext }: Pick<Props, 'question' | 'given' |
           <p>
             <Sentence text={explanation} />
           </p>
-          <p class="quiz-note">{rule.source}</p>
+          <RuleSources source={rule.source} lesson={given === answer ? undefined : lesson} />
           <Button kind="main" onClick={onNext}>
             {text.next}
           </Button>

@@ -1,15 +1,17 @@
 import { quorateVersion } from '@quorate/runtime/util';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { Button } from '../../../ui/Button.js';
+import { Button, type ButtonKind } from '../../../ui/Button.js';
 import { formatRoute, type Route } from '../../../ui/platform/routes.js';
 import { language } from '../../../ui/text/language.js';
 import { PageHeader } from '../../../workbench/frame/Header.js';
 import { ContentsLink } from '../../../workbench/frame/SiteHeader.js';
+import type { CourseEntry } from '../../lesson/lesson.js';
 import { markCompleted } from '../../progress.js';
 import type { Question, Quiz, RuleText } from '../quiz.js';
 import { quizText } from '../text.js';
 import { QuestionView } from './QuestionView.js';
+import { RuleSources } from './RuleSources.js';
 import './quiz.css';
 import { Sentence } from '../../../ui/Sentence.js';
 
@@ -17,12 +19,16 @@ type PageProps = {
   readonly quiz: Quiz;
   readonly getUnitTitle: () => string;
   readonly first: Route<'quiz'>;
-  /** The link that leads on from the score. */
-  readonly nextLink: ComponentChildren;
+  readonly findLesson: (id: string | null) => CourseEntry | undefined;
+  /** Renders the link that leads on from the score. */
+  readonly renderNextLink: (kind: ButtonKind) => ComponentChildren;
 };
 
+/** With a smaller share of correct answers, the score suggests another attempt. */
+const passingShare = 0.75;
+
 /** The page on which a learner plays one node, and chooses its response to each message. */
-export function QuizPage({ quiz, getUnitTitle, first, nextLink }: PageProps) {
+export function QuizPage({ getUnitTitle, first, ...props }: PageProps) {
   const [route, setRoute] = useState(first);
   useEffect(
     () => history.replaceState(null, '', formatRoute('quiz', { ...route, v: quorateVersion })),
@@ -38,19 +44,19 @@ export function QuizPage({ quiz, getUnitTitle, first, nextLink }: PageProps) {
           <strong>{quizText.value.title}</strong>
           <span class="muted">{getUnitTitle()}</span>
         </p>
-        <Attempt key={route.seed} quiz={quiz} nextLink={nextLink} route={route} onChange={setRoute} />
+        <Attempt key={route.seed} {...props} route={route} onChange={setRoute} />
       </main>
     </>
   );
 }
 
-type Props = Pick<PageProps, 'quiz' | 'nextLink'> & {
+type Props = Pick<PageProps, 'quiz' | 'findLesson' | 'renderNextLink'> & {
   readonly route: Route<'quiz'>;
   readonly onChange: (route: Route<'quiz'>) => void;
 };
 
 /** One attempt at a quiz: shows the questions one at a time, and then the score. */
-function Attempt({ quiz, nextLink, route, onChange }: Props) {
+function Attempt({ quiz, findLesson, renderNextLink, route, onChange }: Props) {
   const { seed, answers } = route;
   const text = quizText.value;
   const { questions, error } = useQuestions(quiz, seed);
@@ -74,13 +80,14 @@ function Attempt({ quiz, nextLink, route, onChange }: Props) {
         {text.loading}
       </p>
     );
+  const findRuleLesson = (rule: string) => findLesson(quiz.lessons[rule] ?? null);
   const question = questions[at];
   if (question === undefined)
     return (
-      <QuizResult quiz={quiz} questions={questions} answers={answers}>
-        {nextLink}
-        <Button onClick={() => onChange({ ...route, seed: seed + 1, answers: [] })}>{text.again}</Button>
-      </QuizResult>
+      <QuizResult
+        {...{ quiz, questions, answers, findRuleLesson, renderNextLink }}
+        onRetry={() => onChange({ ...route, seed: seed + 1, answers: [] })}
+      />
     );
   return (
     <>
@@ -99,6 +106,7 @@ function Attempt({ quiz, nextLink, route, onChange }: Props) {
         key={at}
         quiz={quiz}
         question={question}
+        lesson={findRuleLesson(question.rule.id)}
         isFirst={at === 0}
         given={answers[at] ?? null}
         onAnswer={(answer) => onChange({ ...route, answers: [...answers, answer] })}
@@ -125,35 +133,53 @@ function useQuestions(quiz: Quiz, seed: number) {
   return { questions, error };
 }
 
-type QuizResultProps = {
-  readonly quiz: Quiz;
+type QuizResultProps = Pick<PageProps, 'quiz' | 'renderNextLink'> & {
   readonly questions: readonly Question[];
   readonly answers: readonly string[];
-  readonly children: ComponentChildren;
+  readonly findRuleLesson: (rule: string) => CourseEntry | undefined;
+  readonly onRetry: () => void;
 };
 
 type Result = Question & { readonly isCorrect: boolean };
 
 /** Shows the score, and each of the protocol's rules with the learner's answers about it. */
-function QuizResult({ quiz, questions, answers, children }: QuizResultProps) {
+function QuizResult({ quiz, questions, answers, findRuleLesson, renderNextLink, onRetry }: QuizResultProps) {
   const results = questions.map((question, i) => ({
     ...question,
     isCorrect: answers[i] === question.answer,
   }));
+  const score = results.filter(({ isCorrect }) => isCorrect).length;
+  const hasPassed = score >= passingShare * results.length;
   return (
     <>
-      <h1>{quizText.value.score(results.filter(({ isCorrect }) => isCorrect).length, results.length)}</h1>
+      <h1>{quizText.value.score(score, results.length)}</h1>
       <div>
         {Object.entries(quiz.text.value.rules).map(([id, rule]) => (
-          <RuleResult key={id} rule={rule} results={results.filter((result) => result.rule.id === id)} />
+          <RuleResult
+            key={id}
+            rule={rule}
+            lesson={findRuleLesson(id)}
+            results={results.filter((result) => result.rule.id === id)}
+          />
         ))}
       </div>
-      <div class="buttons">{children}</div>
+      <div class="buttons">
+        <Button kind={hasPassed ? 'plain' : 'main'} onClick={onRetry}>
+          {quizText.value.again}
+        </Button>
+        {renderNextLink(hasPassed ? 'main' : 'plain')}
+      </div>
     </>
   );
 }
 
-function RuleResult({ rule, results }: { readonly rule: RuleText; readonly results: readonly Result[] }) {
+type RuleResultProps = {
+  readonly rule: RuleText;
+  readonly lesson: CourseEntry | undefined;
+  readonly results: readonly Result[];
+};
+
+function RuleResult({ rule, lesson, results }: RuleResultProps) {
   const missed = results.filter(({ isCorrect }) => !isCorrect);
   return (
     <section class="quiz-rule">
@@ -163,7 +189,7 @@ function RuleResult({ rule, results }: { readonly rule: RuleText; readonly resul
           <ResultMark key={i} isCorrect={isCorrect} />
         ))}
       </ul>
-      <p class="quiz-note">{rule.source}</p>
+      <RuleSources source={rule.source} lesson={missed.length > 0 ? lesson : undefined} />
       {missed.length > 0 && (
         <details>
           <summary>{quizText.value.review}</summary>

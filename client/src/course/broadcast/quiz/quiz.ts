@@ -195,4 +195,13 @@ export const broadcastQuiz = defineQuiz({
     atomicity: [['senderCrashed']],
     gossip: [['firstCopy'], ['secondCopy']],
   },
+  lessons: {
+    noDuplication: 'reliable-broadcast',
+    relay: 'reliable-broadcast',
+    fifo: 'atomic-broadcast',
+    causal: 'atomic-broadcast',
+    totalOrder: 'atomic-broadcast',
+    atomicity: 'atomic-broadcast',
+    gossip: 'gossip',
+  },
 });

@@ -92,7 +92,7 @@ export const broadcastQuiz: typeof text.value = {
       source: `${book} 3.3절, 속성 RB2`,
     },
     relay: {
-      statement: '지연 중계 방식에서는 원래 송신자가 의심될 때만 중계합니다.',
+      statement: '지연 중계 방식에서는 메시지를 보관해 두었다가, 원래 송신자가 의심되면 그때 중계합니다.',
       source: `${book} 3.3절, 알고리즘 3.2`,
     },
     fifo: {

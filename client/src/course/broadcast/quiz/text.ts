@@ -90,7 +90,8 @@ export const text = defineText('broadcastQuiz', {
       source: `${book}, section 3.3, property RB2`,
     },
     relay: {
-      statement: 'In lazy reliable broadcast, relay a message only if you suspect its origin.',
+      statement:
+        'In lazy reliable broadcast, keep each message, and relay it as soon as you suspect its origin, but not before.',
       source: `${book}, section 3.3, algorithm 3.2`,
     },
     fifo: {

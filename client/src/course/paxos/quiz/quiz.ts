@@ -126,4 +126,9 @@ export const paxosQuiz = defineQuiz({
     propose: [['highestValue']],
     accept: [['missedPrepare'], ['otherValue'], ['supersededPromise'], ['newerAccepted'], ['sameValue']],
   },
+  lessons: {
+    promise: 'choosing-one-value',
+    propose: 'accepted-value-survives',
+    accept: 'competing-proposers',
+  },
 });

@@ -33,12 +33,21 @@ export const paxosQuiz: typeof text.value = {
     '1단계에서는 더 작은 제안 번호를 거절하겠다는 약속(promise)을 받습니다. 약속이 3개 모이면 2단계에서 값을 제안합니다.',
   ],
   rules: {
-    promise: { statement: '더 큰 제안 번호에 약속하지 않았으면 약속합니다.', source: source('1b') },
+    promise: {
+      statement:
+        '이미 더 큰 제안 번호에 약속한 경우가 아니면 약속합니다. 약속은 디스크에 기록하고, 마지막으로 수락한 값과 그 제안 번호를 함께 알립니다.',
+      source: source('1b'),
+    },
     propose: {
-      statement: '약속에 담긴 값이 있으면, 그중 제안 번호가 가장 큰 값을 제안합니다.',
+      statement:
+        '정족수의 약속을 기다립니다. 약속에 담긴 값 중 제안 번호가 가장 큰 값을 제안하고, 담긴 값이 없을 때만 내 값을 제안합니다.',
       source: source('2a'),
     },
-    accept: { statement: '더 큰 제안 번호에 약속하지 않았으면 수락합니다.', source: source('2b') },
+    accept: {
+      statement:
+        '이미 더 큰 제안 번호에 약속한 경우가 아니면 수락합니다. 수락하면 그 번호에 약속한 것이기도 하며, 응답하기 전에 둘 다 디스크에 기록합니다.',
+      source: source('2b'),
+    },
   },
   questions: {
     higherBallot: (facts) => ({
@@ -47,7 +56,7 @@ export const paxosQuiz: typeof text.value = {
     }),
     reportsAcceptedValue: (facts) => ({
       ...ask(facts),
-      explanation: `제안 번호가 더 큽니다. 약속하면서 ${josa(`“${facts.accepted?.value}”`, '을/를')} 수락했다고 알립니다. 이미 선택되었을 수도 있습니다. 이 약속이 정족수에 들고 다른 약속에 제안 번호가 더 큰 값이 없다면 ${josa(facts.from, '은/는')} 이 값을 제안해야 합니다.`,
+      explanation: `제안 번호가 더 크므로 약속합니다. 약속하면서 ${josa(`“${facts.accepted?.value}”`, '을/를')} 수락했다고 알립니다. 그 값이 이미 선택되었을 수도 있기 때문입니다. 받은 약속들에 이보다 나중 번호로 수락된 값이 없다면 ${josa(facts.from, '은/는')} 이 값을 제안해야 합니다.`,
     }),
     missedPrepare: (facts) => ({
       ...ask(facts),

@@ -35,12 +35,21 @@ export const text = defineText('paxosQuiz', {
     'In phase 1 it asks the acceptors to promise to reject lower ballots. With three promises, it proposes a value in phase 2.',
   ],
   rules: {
-    promise: { statement: 'Promise, unless you have promised a higher ballot.', source: source('1b') },
+    promise: {
+      statement:
+        'Promise, unless you have promised a higher ballot. Store the promise on disk, and report the last value that you accepted, with its ballot.',
+      source: source('1b'),
+    },
     propose: {
-      statement: 'Propose the reported value with the highest ballot, if there is one.',
+      statement:
+        'Wait for a quorum’s promises. Propose the reported value with the highest ballot, or your own if none is reported.',
       source: source('2a'),
     },
-    accept: { statement: 'Accept, unless you have promised a higher ballot.', source: source('2b') },
+    accept: {
+      statement:
+        'Accept, unless you have promised a higher ballot. Accepting also promises that ballot, and both go to disk before you reply.',
+      source: source('2b'),
+    },
   },
   questions: {
     higherBallot: (facts: AcceptorSituation) => ({

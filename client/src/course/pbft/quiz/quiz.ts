@@ -155,4 +155,10 @@ export const pbftQuiz = defineQuiz({
     committed: [['secondCommit'], ['thirdCommit']],
     viewChange: [['firstViewChange'], ['secondViewChange']],
   },
+  lessons: {
+    prePrepare: 'byzantine-primary',
+    prepared: 'three-phases',
+    committed: 'three-phases',
+    viewChange: 'byzantine-primary',
+  },
 });

@@ -49,7 +49,7 @@ export const pbftQuiz: typeof text.value = {
   rules: {
     prePrepare: {
       statement:
-        'PRE-PREPARE는 현재 뷰의 프라이머리가 보낸 것만, 그 뷰에서 순번마다 다이제스트 하나만 수락합니다.',
+        '현재 뷰의 프라이머리가 보낸 PRE-PREPARE만 수락하고, 한 뷰에서는 순번마다 다이제스트를 하나만 수락합니다. 새 뷰는 NEW-VIEW로 시작하며, 거기 담긴 PRE-PREPARE가 VIEW-CHANGE 2f + 1개와 맞는지 검증합니다.',
       source: `${paper} 4.2절`,
     },
     prepared: {
@@ -58,11 +58,12 @@ export const pbftQuiz: typeof text.value = {
     },
     committed: {
       statement:
-        'prepared 상태인 요청은 레플리카 2f + 1개의 COMMIT이 일치하고 앞선 요청을 모두 실행한 뒤에 실행합니다.',
+        'prepared 상태인 요청에 일치하는 COMMIT이 레플리카 2f + 1개에서 모이면 실행합니다. 단, 앞 순번의 요청을 모두 실행한 뒤여야 합니다.',
       source: `${paper} 4.2절, committed-local 조건`,
     },
     viewChange: {
-      statement: '내 타이머가 만료되거나 다른 레플리카 f + 1개가 더 높은 뷰를 요청하면 뷰 변경에 참여합니다.',
+      statement:
+        '내 타이머가 만료되거나 다른 레플리카 f + 1개가 더 높은 뷰를 요청하면 뷰 변경에 참여합니다. VIEW-CHANGE에는 내가 prepared 상태인 요청을 담습니다.',
       source: `${paper} 4.4절, 4.5.2절`,
     },
   },

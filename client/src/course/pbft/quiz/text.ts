@@ -46,7 +46,7 @@ export const text = defineText('pbftQuiz', {
   rules: {
     prePrepare: {
       statement:
-        'Accept a PRE-PREPARE only from the primary of your view, and only one digest per sequence number in that view.',
+        'Accept a PRE-PREPARE only from the primary of your view, and only one digest per sequence number in that view. A new view starts with a NEW-VIEW, whose PRE-PREPAREs you check against its 2f + 1 VIEW-CHANGEs.',
       source: `${paper}, section 4.2`,
     },
     prepared: {
@@ -61,7 +61,7 @@ export const text = defineText('pbftQuiz', {
     },
     viewChange: {
       statement:
-        'Join a view change when your timer expires, or when f + 1 other replicas have asked for a later view.',
+        'Join a view change when your timer expires, or when f + 1 other replicas have asked for a later view. Your VIEW-CHANGE reports what you have prepared.',
       source: `${paper}, sections 4.4 and 4.5.2`,
     },
   },

@@ -31,7 +31,7 @@ export function LogComparison({ from, request: { last, entries }, log }: RaftSit
         panel={{ ...panel, minSize: { width: 360, height: 80 } }}
         description={describeLogRows(rows, indexes[0])}
       />
-      <p class="muted">{text.value.figure.note}</p>
+      {last.term > 0 && <p class="muted">{text.value.figure.note(last.term)}</p>}
     </>
   );
 }

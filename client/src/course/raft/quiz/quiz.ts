@@ -189,5 +189,11 @@ export const raftQuiz = defineQuiz({
       ['shorterLog', 'olderLog'],
     ],
   },
+  lessons: {
+    terms: 'network-partition',
+    oneVote: 'split-vote',
+    logMatching: 'log-repair',
+    electionRestriction: 'election-restriction',
+  },
   renderFigure: (situation) => h(LogComparison, situation),
 });

@@ -34,22 +34,25 @@ export const raftQuiz: typeof text.value = {
     '리더(leader)는 새 엔트리를 자기 로그에 추가하고 팔로워(follower)에게 보냅니다.',
     '하트비트를 받지 못한 팔로워는 타임아웃되어 후보(candidate)가 됩니다. 선거마다 임기(term)가 1씩 늘어납니다.',
   ],
-  figure: { you: '나', note: 't1은 임기 1의 엔트리라는 뜻입니다.' },
+  figure: { you: '나', note: (term) => `${josa(`t${term}`, '은/는')} 임기 ${term}의 엔트리라는 뜻입니다.` },
   rules: {
     terms: {
-      statement: '더 높은 임기는 따르고, 더 낮은 임기의 요청은 거절합니다.',
+      statement: '더 높은 임기를 보면 그 임기의 팔로워가 됩니다. 더 낮은 임기의 요청은 거절합니다.',
       source: 'Raft 논문 5.1절',
     },
     oneVote: {
-      statement: '한 임기에는 한 후보에게만 투표하고, 선출된 리더를 따릅니다.',
+      statement:
+        '한 임기에는 한 후보에게만 투표하고, 응답하기 전에 투표를 디스크에 기록합니다. 리더가 선출되면 그 리더를 따릅니다.',
       source: 'Raft 논문 5.2절',
     },
     logMatching: {
-      statement: '바로 앞 엔트리가 내 로그와 일치할 때만 엔트리를 수락합니다.',
+      statement:
+        '리더가 보낸 엔트리는, 그 바로 앞 엔트리와 인덱스와 임기가 같은 엔트리가 내 로그에 있을 때만 수락합니다.',
       source: 'Raft 논문 5.3절',
     },
     electionRestriction: {
-      statement: '로그가 적어도 내 로그만큼 최신인 후보에게만 투표합니다.',
+      statement:
+        '로그가 적어도 내 로그만큼 최신인 후보에게만 투표합니다. 마지막 엔트리의 임기를 먼저 비교하고, 같으면 길이를 비교합니다.',
       source: 'Raft 논문 5.4.1절',
     },
   },

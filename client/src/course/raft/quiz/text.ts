@@ -33,22 +33,26 @@ export const text = defineText('raftQuiz', {
     'The leader appends new entries to its log and sends them to the followers.',
     'A follower that gets no heartbeat times out and becomes a candidate. Each election starts a new term: 1, 2, 3 and so on.',
   ],
-  figure: { you: 'You', note: 't1 marks an entry from term 1.' },
+  figure: { you: 'You', note: (term: number) => `t${term} marks an entry from term ${term}.` },
   rules: {
     terms: {
-      statement: 'Adopt a higher term, and reject requests from a lower one.',
+      statement:
+        'On seeing a higher term, adopt it and become a follower. Reject requests from a lower term.',
       source: 'Raft paper, section 5.1',
     },
     oneVote: {
-      statement: 'Vote for at most one candidate in each term, and follow the winner.',
+      statement:
+        'Vote for at most one candidate in each term, and store the vote on disk first. Follow the winner.',
       source: 'Raft paper, section 5.2',
     },
     logMatching: {
-      statement: 'Accept entries only if the entry before them matches your log.',
+      statement:
+        'Accept the leader’s entries only if your log has the entry before them, with the same index and term.',
       source: 'Raft paper, section 5.3',
     },
     electionRestriction: {
-      statement: 'Vote only for a candidate whose log is at least as up to date as yours.',
+      statement:
+        'Vote only for a candidate whose log is at least as up to date as yours: compare the last entries’ terms, then the lengths.',
       source: 'Raft paper, section 5.4.1',
     },
   },

@@ -140,4 +140,10 @@ export const zabQuiz = defineQuiz({
     proposal: [['pipelined'], ['oldEpoch']],
     commit: [['minority'], ['quorum']],
   },
+  lessons: {
+    epoch: 'zab-discovery',
+    synchronization: 'zab-synchronization',
+    proposal: 'zab-broadcast',
+    commit: 'zab-broadcast',
+  },
 });

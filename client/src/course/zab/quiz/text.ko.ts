@@ -73,17 +73,25 @@ export const zabQuiz: typeof text.value = {
     '동기화 단계에서 DIFF는 팔로워의 히스토리에 트랜잭션을 덧붙이고, TRUNC는 끝부분을 잘라 내고, SNAP은 스냅샷으로 통째로 바꿉니다.',
   ],
   rules: {
-    epoch: { statement: '마지막으로 수락한 것보다 큰 에포크만 새로 수락합니다.', source: `${paper}, 1단계` },
+    epoch: {
+      statement:
+        '새 에포크는 마지막으로 수락한 에포크보다 클 때만 수락하고, 응답하기 전에 디스크에 기록합니다.',
+      source: `${paper}, 1단계`,
+    },
     synchronization: {
       statement:
         '팔로워가 뒤처졌으면 DIFF, 히스토리가 갈라졌으면 TRUNC, 필요한 트랜잭션이 이미 압축되었으면 SNAP을 보냅니다.',
       source: `${paper}, 2단계. DIFF, TRUNC, SNAP은 ZooKeeper 구현의 메시지`,
     },
     proposal: {
-      statement: '마지막으로 수락한 에포크의 리더가 보낸 제안에만, zxid 순서대로 ACK를 보냅니다.',
+      statement:
+        '마지막으로 수락한 에포크의 리더와 동기화를 마친 뒤, 그 리더의 제안만 받습니다. zxid 순서대로 디스크에 기록하고 ACK를 보냅니다.',
       source: `${paper}, 3단계`,
     },
-    commit: { statement: '리더를 포함해 정족수가 저장한 제안을 커밋합니다.', source: `${paper}, 3단계` },
+    commit: {
+      statement: '정족수가 저장한 제안을 zxid 순서대로 커밋합니다. 리더 자신도 정족수에 셉니다.',
+      source: `${paper}, 3단계`,
+    },
   },
   questions: {
     higherEpoch: (facts) => ({

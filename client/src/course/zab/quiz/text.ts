@@ -73,7 +73,8 @@ export const text = defineText('zabQuiz', {
   ],
   rules: {
     epoch: {
-      statement: 'Accept a new epoch only if it is higher than the last one that you accepted.',
+      statement:
+        'Accept a new epoch only if it is higher than the last one that you accepted, and store it on disk first.',
       source: `${paper}, phase 1`,
     },
     synchronization: {
@@ -83,11 +84,11 @@ export const text = defineText('zabQuiz', {
     },
     proposal: {
       statement:
-        'Acknowledge proposals in zxid order, and only from the leader of the epoch that you last accepted.',
+        'Store and then acknowledge proposals in zxid order, and only from the leader of the epoch that you last accepted, once it has synchronized you.',
       source: `${paper}, phase 3`,
     },
     commit: {
-      statement: 'Commit a proposal once a quorum has stored it. The leader counts too.',
+      statement: 'Commit proposals in zxid order, each once a quorum has stored it. The leader counts too.',
       source: `${paper}, phase 3`,
     },
   },
