@@ -118,7 +118,7 @@ const logReasons: Claims = {
               has(entry, clause.value) && entry.isCommitted && Number(entry.prefix?.match(/\d+/)) === epoch,
           ),
       ),
-  'No command is lost|Raft changes its members through its own log, so no command is lost': ({ real }) =>
+  'No command is lost|The narrow grey log entries record the change, and no command is lost': ({ real }) =>
     real.hasDiverged ||
     real.nodes.every(({ log }) =>
       log.every(

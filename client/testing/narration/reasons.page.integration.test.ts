@@ -41,7 +41,7 @@ test('Paxos responds to a proposal of the chosen value', async () => {
 });
 
 test.each(listSeeds([1, 2, 3, 4, 5, 6], 6))(
-  'seed %i: PBFT says what saved a command from two liars',
+  'seed %i: PBFT says what saved a command from two Byzantine nodes',
   async (seed) => {
     const { table, leader, second } = await openTable('pbft', seed);
     const accomplice = table.real.nodes.filter(({ isLeader }) => !isLeader)[seed % 3] ?? second;

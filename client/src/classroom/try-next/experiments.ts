@@ -3,16 +3,16 @@ import { findConnectedComponents, isLinkCut } from '../../api/majorities.js';
 import { findLatestSubmission } from '../../cluster/state/narration/current-state.js';
 import { isDown, isSpare, type Situation, type Voter } from './situation.js';
 import {
+  allCorrect,
   aQuorum,
   bringBack,
+  correctExcept,
   everyone,
   fixedVoters,
   lacksQuorum,
   listFollowers,
   type Need,
-  noFormerLiarsExcept,
-  noLiars,
-  noLiarsExcept,
+  neverByzantineExcept,
   type Step,
   stepFor,
   submit,
@@ -46,7 +46,7 @@ type Plan = Omit<Experiment, 'protocol'>;
 
 const commit: Plan = {
   question: 'commit',
-  needs: [workingLinks, aQuorum, noLiars],
+  needs: [workingLinks, aQuorum, allCorrect],
   act: (situation) => submit(situation, 0),
   isDone: ({ history }) => history.committed.size > 0,
 };
@@ -63,7 +63,7 @@ const invite: Plan = {
 
 const loseLeader: Plan = {
   question: 'loseLeader',
-  needs: [workingLinks, aQuorum, noLiars, fixedVoters, aSpareVote],
+  needs: [workingLinks, aQuorum, allCorrect, fixedVoters, aSpareVote],
   act: (situation) => {
     const { leader, up, quorum, aloneOn, protocol } = situation;
     if (hasLostLeader(situation)) return watch;
@@ -83,7 +83,7 @@ const loseLeader: Plan = {
 const comeBack: Plan = {
   question: 'comeBack',
   follows: 'loseLeader',
-  needs: [workingLinks, noLiars],
+  needs: [workingLinks, allCorrect],
   act: (situation) => (situation.voters.some(isDown) && bringBack(situation, false)) || watch,
   isDone: (situation) => situation.up.length === situation.voters.length && isSettled(situation),
 };
@@ -92,7 +92,7 @@ const loseQuorum: Plan = {
   question: 'loseQuorum',
   needs: [
     workingLinks,
-    noLiars,
+    allCorrect,
     (now) => (now.leader && !now.isChangingVoters ? null : (aQuorum(now) ?? wait)),
   ],
   act: (situation) => {
@@ -111,14 +111,14 @@ const loseQuorum: Plan = {
 const regainQuorum: Plan = {
   question: 'regainQuorum',
   follows: 'loseQuorum',
-  needs: [workingLinks, noLiars],
+  needs: [workingLinks, allCorrect],
   act: (situation) => aQuorum(situation) ?? watch,
   isDone: (situation) => situation.up.length >= situation.quorum && isSettled(situation),
 };
 
 const partition: Plan = {
   question: 'partition',
-  needs: [(now) => (isLeaderInMinority(now) ? null : workingLinks(now)), everyone, noLiars, fixedVoters],
+  needs: [(now) => (isLeaderInMinority(now) ? null : workingLinks(now)), everyone, allCorrect, fixedVoters],
   act: (situation) => {
     const { leader, voters, quorum } = situation;
     if (isLeaderInMinority(situation)) return watch;
@@ -132,7 +132,7 @@ const partition: Plan = {
 const heal: Plan = {
   question: 'heal',
   follows: 'partition',
-  needs: [aQuorum, noLiars],
+  needs: [aQuorum, allCorrect],
   act: (situation) => workingLinks(situation) ?? watch,
   isDone: (situation) => situation.linkFaults.length === 0 && isSettled(situation),
 };
@@ -142,7 +142,7 @@ const heal: Plan = {
 const lyingLeader: Plan = {
   question: 'lyingLeader',
   isPossible: ({ mayLie }) => mayLie,
-  needs: [workingLinks, everyone, noFormerLiarsExcept(isLyingLeader), fixedVoters],
+  needs: [workingLinks, everyone, neverByzantineExcept(isLyingLeader), fixedVoters],
   act: (situation) => makeLeaderLie(situation) ?? submit(situation, 2),
   isDone: ({ isViolated, voters }) => isViolated && voters.some(equivocates),
 };
@@ -153,7 +153,7 @@ const lyingBackup: Plan = {
   needs: [
     workingLinks,
     everyone,
-    noLiarsExcept((voter, now) => voter === listFollowers(now).find(equivocates)),
+    correctExcept((voter, now) => voter === listFollowers(now).find(equivocates)),
   ],
   act: (situation) => {
     const backups = listFollowers(situation);
@@ -161,14 +161,14 @@ const lyingBackup: Plan = {
     return backups.some(equivocates) ? submit(situation, 0) : (stepFor('lie', backups.slice(-1)) ?? wait);
   },
   isDone: (situation) => {
-    const liar = listFollowers(situation).find(equivocates);
-    if (liar === undefined) return false;
-    // A value about which a primary lied does not count, even if that liar is now a backup.
+    const byzantine = listFollowers(situation).find(equivocates);
+    if (byzantine === undefined) return false;
+    // A value about which a primary lied does not count, even if that node is now a backup.
     const lies = situation.history.events.filter(({ kind }) => kind === 'equivocation');
     const submittedMs = findLatestSubmission(situation.history)?.seenMs ?? Number.NEGATIVE_INFINITY;
     return (
       lies.every(({ seenMs }) => seenMs < submittedMs) &&
-      hasCommittedSince(situation, Math.max(liar.byzantineSinceMs, submittedMs))
+      hasCommittedSince(situation, Math.max(byzantine.byzantineSinceMs, submittedMs))
     );
   },
 };
@@ -180,7 +180,7 @@ const lyingPrimary: Plan = {
     workingLinks,
     everyone,
     (now) => (isLieUnderWay(now) ? watch : null),
-    noLiarsExcept(isLyingLeader),
+    correctExcept(isLyingLeader),
     anEarlierValue,
   ],
   act: (situation) => makeLeaderLie(situation) ?? submit(situation, 1),
@@ -197,7 +197,7 @@ const collusion: Plan = {
   needs: [
     workingLinks,
     everyone,
-    noFormerLiarsExcept((voter, now) => listColluders(now).includes(voter)),
+    neverByzantineExcept((voter, now) => listColluders(now).includes(voter)),
     oneView,
     anEarlierValue,
   ],
@@ -213,14 +213,14 @@ const collusion: Plan = {
 
 const broadcast: Plan = {
   question: 'broadcast',
-  needs: [workingLinks, everyone, noLiars],
+  needs: [workingLinks, everyone, allCorrect],
   act: (situation) => (findSpread(situation)?.isUnderWay ? watch : submit(situation, 0)),
   isDone: (situation) => findSpread(situation)?.missing === 0,
 };
 
 /** The steps that crash a sender between its copies. */
 const interruptSender: Pick<Plan, 'needs' | 'act'> = {
-  needs: [workingLinks, noLiars, (now) => (findSpread(now)?.isUnderWay ? null : everyone(now))],
+  needs: [workingLinks, allCorrect, (now) => (findSpread(now)?.isUnderWay ? null : everyone(now))],
   act: (situation) => {
     const spread = findSpread(situation);
     if (!spread?.isUnderWay) return submit(situation, 1);
@@ -249,11 +249,11 @@ const relayBroadcast: Plan = {
 const lyingSender: Plan = {
   question: 'lyingSender',
   isPossible: ({ mayLie }) => mayLie,
-  needs: [workingLinks, everyone, noFormerLiarsExcept((voter, now) => voter === findLyingPerson(now))],
+  needs: [workingLinks, everyone, neverByzantineExcept((voter, now) => voter === findLyingPerson(now))],
   act: (situation) => {
-    const liar = findLyingPerson(situation);
-    if (liar === undefined) return stepFor('lie', listFollowers(situation).slice(-1)) ?? wait;
-    return findSpread(situation)?.isUnderWay ? watch : { kind: 'submit', value: 2, node: liar.id };
+    const byzantine = findLyingPerson(situation);
+    if (byzantine === undefined) return stepFor('lie', listFollowers(situation).slice(-1)) ?? wait;
+    return findSpread(situation)?.isUnderWay ? watch : { kind: 'submit', value: 2, node: byzantine.id };
   },
   isDone: lyingLeader.isDone,
 };
@@ -262,7 +262,7 @@ const gossip: Plan = { ...broadcast, question: 'gossip' };
 
 const detour: Plan = {
   question: 'detour',
-  needs: [workingLinks, aQuorum, noLiars],
+  needs: [workingLinks, aQuorum, allCorrect],
   act: (situation) => {
     if (!situation.voters.some(isDown)) return stepFor('crash', listFollowers(situation).slice(0, 1)) ?? wait;
     return findSpread(situation)?.isUnderWay ? watch : submit(situation, 1);
@@ -278,14 +278,14 @@ const detour: Plan = {
 
 const choose: Plan = {
   question: 'choose',
-  needs: [workingLinks, aQuorum, noLiars],
+  needs: [workingLinks, aQuorum, allCorrect],
   act: (situation) => (hasBallot(situation) && situation.hasValueInFlight ? watch : submit(situation, 0)),
   isDone: hasChosen,
 };
 
 const compete: Plan = {
   question: 'compete',
-  needs: [workingLinks, everyone, noLiars],
+  needs: [workingLinks, everyone, allCorrect],
   act: (situation) => {
     const nodes = situation.up.slice(0, 2).map(({ id }) => id);
     if (!hasBallot(situation)) return { kind: 'race', nodes };
@@ -411,10 +411,10 @@ function hasPrimaryLied({ history }: Situation): boolean {
   return history.events.some(({ kind }) => kind === 'equivocation');
 }
 
-/** Returns whether a lone liar's value is still waiting, perhaps for the primary that replaces it. */
+/** Returns whether the value of the only Byzantine node is still waiting, perhaps for the primary that replaces it. */
 function isLieUnderWay(situation: Situation): boolean {
-  const liars = situation.voters.filter(({ strategies }) => strategies.length > 0);
-  return liars.length === 1 && hasPrimaryLied(situation) && situation.hasPendingCommand;
+  const byzantineVoters = situation.voters.filter(({ strategies }) => strategies.length > 0);
+  return byzantineVoters.length === 1 && hasPrimaryLied(situation) && situation.hasPendingCommand;
 }
 
 function hasCommittedSince({ history }: Situation, sinceMs: number): boolean {
@@ -426,7 +426,7 @@ function listColluders(situation: Situation): readonly Voter[] {
   const { leader, voters, quorum } = situation;
   // Two quorums must overlap only in colluders, who also follow the protocol until they can block a quorum.
   const count = Math.max(2 * quorum - voters.length, voters.length - quorum + 1);
-  // With the earlier liars as colluders, the table need not start over.
+  // With the earlier Byzantine nodes as colluders, the table need not start over.
   const rank = (voter: Voter): number => Number(colludes(voter)) + Number(voter.hasLied);
   const backups = listFollowers(situation).toSorted((a, b) => rank(b) - rank(a));
   return [...(leader ? [leader] : []), ...backups].slice(0, count);

@@ -74,7 +74,7 @@ export const workingLinks: Need = ({ linkFaults }) => (linkFaults.length > 0 ? {
 export const fixedVoters: Need = ({ isChangingVoters }) => (isChangingVoters ? wait : null);
 
 /** Returns the condition that only the voters that `isWanted` are Byzantine. */
-export function noLiarsExcept(isWanted: (voter: Voter, situation: Situation) => boolean): Need {
+export function correctExcept(isWanted: (voter: Voter, situation: Situation) => boolean): Need {
   return (situation) =>
     stepFor(
       'stopLying',
@@ -82,15 +82,18 @@ export function noLiarsExcept(isWanted: (voter: Voter, situation: Situation) => 
     );
 }
 
-/** Like `noLiarsExcept`, for an experiment that needs a violation. The invariants ignore a former liar for the rest of the run. */
-export function noFormerLiarsExcept(isWanted: (voter: Voter, situation: Situation) => boolean): Need {
+/**
+ * Like `correctExcept`, for an experiment that needs a violation. The invariants ignore a formerly Byzantine node for
+ * the rest of the run.
+ */
+export function neverByzantineExcept(isWanted: (voter: Voter, situation: Situation) => boolean): Need {
   return (situation) =>
     situation.voters.some((voter) => voter.hasLied && !isWanted(voter, situation))
       ? { kind: 'startOver' }
       : null;
 }
 
-export const noLiars = noLiarsExcept(() => false);
+export const allCorrect = correctExcept(() => false);
 
 /** Asks anybody to submit a value, unless one is on its way. A spare has no user, so some person's node must be running. */
 export function submit(situation: Situation, value: number): Step {

@@ -17,7 +17,7 @@ export const tryNext: typeof tryNextText.value = {
   preparation: '다음 실험을 위한 준비입니다.',
   questions: {
     commit: '노드 몇 개가 저장해야 할까요?',
-    invite: '친구의 휴대폰도 노드가 됩니다.',
+    invite: '지금은 예비 노드가 친구 자리를 채우고 있습니다.',
     loseLeader: '다음 리더는 누가 될까요?',
     comeBack: '이전 리더가 다시 리더가 될까요?',
     loseQuorum: '과반수 없이도 커밋할 수 있을까요?',

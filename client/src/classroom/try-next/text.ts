@@ -19,7 +19,7 @@ export const tryNextText = defineText('tryNext', {
   preparation: 'The next experiment needs that.',
   questions: {
     commit: 'How many nodes must store it?',
-    invite: 'Each friend’s phone becomes a node.',
+    invite: 'The other nodes are spares until they come.',
     loseLeader: 'Who will lead next?',
     comeBack: 'Will the old leader lead again?',
     loseQuorum: 'Can Raft commit without a majority?',

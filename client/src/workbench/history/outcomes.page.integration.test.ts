@@ -94,9 +94,9 @@ test('lists the joins, a closed tab, a lie and its violation, but no replaced sp
   await pass(10_000);
   const ada = await openPage('Ada');
   const leader = pages.find(({ cluster, roster }) => roster.self?.id === cluster.status.value.leader);
-  const liar = leader?.roster.self;
-  if (leader === undefined || liar === undefined) expect.fail('there is no leader');
-  performAction(adoptStrategy(liar.id, 'equivocating'), leader);
+  const byzantine = leader?.roster.self;
+  if (leader === undefined || byzantine === undefined) expect.fail('there is no leader');
+  performAction(adoptStrategy(byzantine.id, 'equivocating'), leader);
   await pass(1_000);
   bo.commands.sendMessage('soup');
   await pass(5_000);
@@ -105,7 +105,7 @@ test('lists the joins, a closed tab, a lie and its violation, but no replaced sp
     readOutcomes(stores).filter((text) => !text.includes('the leader of'));
   const joins = ['Bo', 'Cy', 'Di'].map((name) => `${name} joined as a voter.`);
   const attack = [
-    `${liar.name} started lying.`,
+    `${byzantine.name} started lying.`,
     'Some nodes received “soup”, but others got something else.',
     'Agreement violated.',
   ];

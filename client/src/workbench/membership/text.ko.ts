@@ -66,7 +66,7 @@ export const membership: typeof membershipText.value = {
     jointWhy: '공동 합의(joint consensus): 변경이 커밋될 때까지 양쪽의 과반수가 필요합니다.',
     voting: (who, spares) =>
       `${who === null ? '내 노드가' : `${summarizeNames(who)} 님이`} ${spares === 0 ? '' : '예비 노드 대신 '}투표권을 얻었습니다.`,
-    keptLog: 'Raft는 구성 변경도 로그에 기록하므로 명령이 사라지지 않습니다.',
+    keptLog: '로그의 좁은 회색 엔트리가 이 변경의 기록입니다. 명령은 그대로 남습니다.',
     restartsSoon: (protocol) => `${protocol}의 구성은 고정이라 곧 새 실행을 시작합니다.`,
     fixedMembers: (protocol) => `${protocol}의 구성은 고정이라 빈 로그로 새로 시작했습니다.`,
     inNewRun: (protocol) => `${protocol}의 구성은 고정이라 새로 시작했고, 그 전의 값만 사라졌습니다.`,

@@ -76,7 +76,7 @@ export const membershipText = defineText('membership', {
       'This is joint consensus: until the change commits, every decision needs a majority of each set.',
     voting: (who: Who, spares: number) =>
       `${who === null ? 'You are now a voter' : `${summarizeNames(who)} ${pluralize(who.length, 'is now a voter', 'are now voters')}`}${spares === 0 ? '' : `, in place of ${spares === 1 ? 'a spare' : `${spares} spares`}`}.`,
-    keptLog: 'Raft changes its members through its own log, so no command is lost.',
+    keptLog: 'The narrow grey log entries record the change, and no command is lost.',
     restartsSoon: (protocol: string) => `${protocol} has fixed members, so a new run will start.`,
     fixedMembers: (protocol: string) =>
       `${protocol} has fixed members, so it started a new run with empty logs.`,
