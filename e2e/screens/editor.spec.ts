@@ -192,14 +192,14 @@ test('a lesson leads to the Raft assignment, whose stages share one draft @full'
 }) => {
   await page.goto(`${server.url}/playground/?lesson=log-replication&step=99`);
   await page.getByRole('link', { name: /^Implement it: / }).click();
-  await getCodeEditor(page).waitFor();
+  await expect(page.locator('summary', { hasText: 'Stage 2: Replicate the log' })).toBeVisible();
   await page.goto(`${page.url()}&view=reference`);
   await expect(getCodeEditor(page)).toHaveAttribute('aria-readonly', 'true');
   await page.getByRole('link', { name: 'Open my draft' }).click();
   await pasteCode(page, '// mine');
-  await page.locator('summary', { hasText: 'Stage 2: Replicate the log' }).click();
-  await page.getByRole('link', { name: 'Stage 3' }).click();
-  await expect(page).toHaveURL(/stage=safety/);
+  await page.locator('summary', { hasText: 'Stage 1: Elect a leader' }).click();
+  await page.getByRole('link', { name: 'Stage 2' }).click();
+  await expect(page).toHaveURL(/stage=replication/);
   await expect(getCodeEditor(page)).toHaveText('// mine');
 });
 

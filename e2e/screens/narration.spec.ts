@@ -84,3 +84,16 @@ test('the projector view shows the speed and whether the run is paused @full', a
   await page.evaluate(() => window.dev.sim.host.quorate.pause());
   await expect(page.getByRole('status').filter({ hasText: 'paused' })).toBeVisible();
 });
+
+test('a name in a sentence stays on one line at every width', async ({ page }) => {
+  await open(page, 'tabs=5&commands=0');
+  await chooseFromNodeMenu(page, '민지 Minji', 'Crash');
+  const name = page.getByRole('region', { name: 'Narration' }).locator('strong', { hasText: '민지 Minji' });
+  const lineCounts = await name.first().evaluate((element) =>
+    Array.from({ length: 30 }, (_, i) => {
+      element.parentElement?.style.setProperty('width', `${10 * (i + 1)}px`);
+      return element.getClientRects().length;
+    }),
+  );
+  expect(new Set(lineCounts)).toEqual(new Set([1]));
+});

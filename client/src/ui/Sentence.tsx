@@ -11,13 +11,21 @@ type Props = {
 export function Sentence({ text, quote = (quoted) => quoted }: Props) {
   return (
     <>
-      {parseSentenceMarkup(text).map((piece, i) =>
-        piece.kind === 'plain' ? (
-          <span key={i}>{piece.text}</span>
-        ) : (
-          <strong key={i}>{piece.kind === 'quote' ? quote(piece.text) : piece.text}</strong>
-        ),
-      )}
+      {parseSentenceMarkup(text).map((piece, i) => {
+        if (piece.kind === 'plain') return <span key={i}>{piece.text}</span>;
+        if (piece.kind === 'quote') return <strong key={i}>{quote(piece.text)}</strong>;
+        return <NodeName key={i} name={piece.text} />;
+      })}
     </>
+  );
+}
+
+/** A longer name may not fit on one line of a phone. */
+const maxUnbrokenLength = 12;
+
+/** A node's name in a sentence. It stays on one line, even if it has a space. */
+export function NodeName({ name }: { readonly name: string }) {
+  return (
+    <strong style={name.length > maxUnbrokenLength ? undefined : { whiteSpace: 'nowrap' }}>{name}</strong>
   );
 }

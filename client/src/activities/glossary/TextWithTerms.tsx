@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { scrollIntoView } from '../../ui/platform/scroll-into-view.js';
+import { NodeName } from '../../ui/Sentence.js';
 import { colourValue } from '../../workbench/colour-value.js';
 import { parseTerms, type TextPiece } from './terms.js';
 import { glossaryText } from './text.js';
@@ -25,7 +26,7 @@ export function TextWithTerms({ text, children }: Props) {
           // Preact rewrites an empty text node in every render, and the browser then produces a frame.
           if (piece.kind === 'plain') return piece.text.slice(getTermSuffix(pieces, i - 1).length) || null;
           if (piece.kind === 'quote') return <strong key={i}>{colourValue(piece.text)}</strong>;
-          if (piece.kind !== 'term') return <strong key={i}>{piece.text}</strong>;
+          if (piece.kind !== 'term') return <NodeName key={i} name={piece.text} />;
           const isOpen = piece.id === openId;
           return (
             <span key={i} class="glossary-word">
