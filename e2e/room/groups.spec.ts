@@ -170,7 +170,7 @@ test('the projector shows a run’s final picture after the group has moved on @
   const { page: projector } = await openTab(context, `${server.url}/?room=${await host.code()}&watch=1`);
   await group.startRound();
   await teacher.getByRole('button', { name: 'Group 1' }).click();
-  await expect(teacher.locator('.hand-figure')).toContainText('RequestVote', { timeout: 60_000 });
+  await expect(teacher.locator('.nodes-picture')).toContainText('RequestVote', { timeout: 60_000 });
   await press(teacher, '← All groups');
   await press(teacher, 'Compare results');
   // The order of the seats varies, and only the first player has to refuse because of the candidate's log.

@@ -1,4 +1,4 @@
-import type { Scene } from '../../src/activities/lab/by-hand/script.js';
+import { decodeScene } from '../../src/activities/lab/by-hand/scene.js';
 import { getAlias, type Message } from '../../src/activities/lab/by-hand/scripted-run.js';
 import { findOutcome, getRound } from '../../src/activities/lab/progress.js';
 import type { LabProgress } from '../../src/api/labs.js';
@@ -103,7 +103,7 @@ export class Checker {
 /** Checks the messages of a step by hand, from which its questions and answers are derived. */
 const checkScene: Claims = ({ scene, nodes }, oracle) => {
   if (typeof scene !== 'string' || typeof nodes !== 'object') return {};
-  const { turns }: Scene<unknown> = JSON.parse(scene);
+  const { turns } = decodeScene(scene);
   const getId = (alias: string) => nodes.find((_, i) => getAlias(i) === alias) ?? alias;
   const includes = (events: readonly Pick<Message, 'info'>[], { info }: Message) =>
     events.some((event) =>

@@ -83,7 +83,8 @@ export const labs: typeof labsText.value = {
 };
 
 export const byHand: typeof byHandText.value = {
-  figure: '노드와 메시지',
+  unknownState: '상태 모름',
+  asked: (name) => `${name} 님의 화면에 나온 문제`,
   settingUp: '노드를 시작하는 중…',
   sending: '메시지를 전달하는 중…',
   replaying: '새 실행에서 지금까지의 결정을 재현하는 중…',

@@ -84,7 +84,8 @@ export const labsText = defineText('labs', {
 });
 
 export const byHandText = defineText('byHand', {
-  figure: 'Nodes and messages',
+  unknownState: 'state unknown',
+  asked: (name: string) => `On ${name}’s screen:`,
   settingUp: 'Starting the nodes…',
   sending: 'The messages are on their way…',
   replaying: 'A new run is repeating your decisions so far…',

@@ -24,8 +24,6 @@ function defineLevel(width: number, rowCount: number, minGap: number, extraHeigh
 
 /** The levels of detail, highest first. */
 const levels: readonly DetailLevel[] = [
-  defineLevel(156, 3, 50, 5),
-  defineLevel(128, 3, 30),
   defineLevel(190, 2, 110, 9),
   defineLevel(156, 2, 70, 7),
   defineLevel(136, 2, 56, 5),
@@ -72,13 +70,13 @@ const inset = 2;
 const ringSampleCount = 72;
 
 /** Returns the most detailed layout of `count` nodes that fits a panel. */
-export function layOutCluster(count: number, panel: Box, maxRowCount: number): ClusterLayout {
+export function layOutCluster(count: number, panel: Box): ClusterLayout {
   const limit = count < polygons.length ? maxSize : panel;
   const area = centreBox(getCentre(panel), {
     width: Math.min(panel.width, limit.width) - 2 * inset,
     height: Math.min(panel.height, limit.height) - 2 * inset,
   });
-  for (const level of levels.filter(({ rowCount }) => (rowCount ?? 0) <= maxRowCount)) {
+  for (const level of levels) {
     const layout = arrange(count, area, level);
     if (level.width <= area.width && level.height <= area.height && layout.gap >= level.minGap) return layout;
   }

@@ -23,19 +23,17 @@ export type ClusterActor = Omit<Actor, 'details'> & {
   readonly status?: Detail | undefined;
 };
 
-export type ClusterSpec = Pick<Traffic, 'arrows' | 'links'> & {
+export type ClusterSpec = Pick<Traffic, 'arrows' | 'links' | 'mayOmitLabels'> & {
   readonly actors: readonly ClusterActor[];
-  /** Gives the value a row of its own if there is space, because no log repeats it. */
-  readonly hasValueRow?: boolean;
 };
 
 /** The height of a button for a finger. */
 const touchSize = 44;
 
 /** Returns a panel that places any number of nodes itself, and drops detail until they fit. */
-export function cluster({ actors, hasValueRow, ...traffic }: ClusterSpec): Panel {
+export function cluster({ actors, ...traffic }: ClusterSpec): Panel {
   const draw = (panel: Box) => {
-    const layout = layOutCluster(actors.length, panel, hasValueRow ? 3 : 2);
+    const layout = layOutCluster(actors.length, panel);
     const placed = actors.flatMap((actor, i): PlacedActor | [] => {
       const box = layout.boxes[i];
       if (box === undefined) return [];
@@ -44,7 +42,7 @@ export function cluster({ actors, hasValueRow, ...traffic }: ClusterSpec): Panel
       return { id: actor.id, box, shapes: shapes.map((shape) => enlargeTarget(shape, layout.gap)) };
     });
     // Diagonals meet in the middle, where a cross would seem to cut both.
-    return drawTraffic({ ...traffic, crossAt: 0.25, mayOmitLabels: true }, placed, panel);
+    return drawTraffic({ mayOmitLabels: true, ...traffic, crossAt: 0.25 }, placed, panel);
   };
   return { minSize: { width: 300, height: 200 }, draw };
 }

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useReducer } from 'preact/hooks';
+import { useContext, useLayoutEffect, useReducer } from 'preact/hooks';
 import type { Member } from '../../cluster/state/membership/member.js';
 import { FigureView } from '../../figure/FigureView.js';
 import type { TabButton } from '../../figure/parts/actor.js';
@@ -11,8 +11,9 @@ import { redact } from '../../ui/redaction/redact.js';
 import { useStores } from '../stores/index.js';
 import { byzantineStateText, pictureText } from '../text.js';
 import { Motion } from './Motion.js';
+import { type DrawnPicture, ReplacedPicture } from './still-picture.js';
 import { listTabButtons } from './tab-buttons.js';
-import { type Picture, usePicture } from './use-picture.js';
+import { usePicture } from './use-picture.js';
 import './picture.css';
 
 const preferredSize = { width: 440, height: 290 };
@@ -30,7 +31,8 @@ export function NodesPicture({
   /** Replaces the buttons of each node's tab, on touch screens too. */
   readonly listButtons?: (member: Member) => readonly TabButton[];
 }) {
-  const picture = usePicture();
+  const live = usePicture();
+  const picture = useContext(ReplacedPicture) ?? live;
   const stores = useStores();
   // A finger could crash a friend's node by accident, so it opens the node's menu instead.
   const hasButtons = !useMediaQuery('(pointer: coarse)') && onSelect !== undefined && !picture.isStarting;
@@ -59,7 +61,7 @@ export function NodesPicture({
 }
 
 /** The nodes and their logs as a table for screen readers. Preact would rewrite an empty string in every render. */
-function ClusterTable({ picture: { actors, members, rows } }: { readonly picture: Picture }) {
+function ClusterTable({ picture: { actors, members, rows } }: { readonly picture: DrawnPicture }) {
   const text = pictureText.value;
   const { byzantine } = byzantineStateText.value;
   const logs = foldConfigurations(rows).rows;

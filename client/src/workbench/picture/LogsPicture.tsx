@@ -1,9 +1,10 @@
-import { useMemo } from 'preact/hooks';
+import { useContext, useMemo } from 'preact/hooks';
 import { FigureView, maxFontSizeRem } from '../../figure/FigureView.js';
 import { measureOptionalHeight } from '../../figure/parts/cluster-logs.js';
 import { logRowHeight } from '../../figure/parts/logs.js';
 import { fontSize } from '../../figure/shapes.js';
 import { pictureText } from '../text.js';
+import { ReplacedPicture } from './still-picture.js';
 import { type Picture, useSharedPicture } from './use-picture.js';
 import './logs-picture.css';
 
@@ -20,7 +21,8 @@ export function formatSideHeight(height: number): string {
 
 /** Draws the nodes' logs. */
 export function LogsPicture() {
-  const picture = useSharedPicture();
+  const live = useSharedPicture();
+  const picture = useContext(ReplacedPicture) ?? live;
   const panel = picture.drawLogs();
   const rowCount = picture.rows.length;
   const height = panel.minSize.height + 1;

@@ -27,7 +27,10 @@ const minDisplayMs = 1_300;
 const minTravelMs = 500;
 
 /** The log of a node that has not reported, which must not look empty. */
-const unknownLog: LogSource = { length: 0, getCell: () => ({ text: '?', tone: 'muted', isUnknown: true }) };
+export const unknownLog: LogSource = {
+  length: 0,
+  getCell: () => ({ text: '?', tone: 'muted', isUnknown: true }),
+};
 const emptyLog: LogSource = { length: 0, getCell: () => ({}) };
 
 /** The nodes to draw in place of the displayed run, while another run starts. */

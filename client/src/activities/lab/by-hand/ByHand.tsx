@@ -2,6 +2,12 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { NoticeArea } from '../../../ui/Notice.js';
+import { ClusterScene } from '../../../workbench/ClusterView.js';
+import {
+  drawStillPicture,
+  ReplacedPicture,
+  type StillPicture,
+} from '../../../workbench/picture/still-picture.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { canManageRoom } from '../../../workbench/stores/room.js';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
@@ -16,8 +22,6 @@ import type { Situation, StepByHand, Task } from './task.js';
 import '../../../workbench/cluster-view.css';
 import '../views/lab.css';
 import './by-hand.css';
-import { FigureView } from '../../../figure/FigureView.js';
-import type { Figure } from '../../../figure/figure.js';
 
 /** Maximum number of buttons that fit side by side on a phone. */
 const maxChoicesInRow = 5;
@@ -49,39 +53,51 @@ export function ByHand({ view, step, isAnonymous }: Props) {
   const isLatecomer = !isAlone && member !== null && self === null && !awaited.includes(member);
   const isHelping = !isStaging && member === null && canManageRoom(room) && !navigation.isProjector;
   const answers = isHelping ? step.listAnswers?.(driver.context, viewer, awaited) : undefined;
+  const others = isAlone || isStaging ? [] : awaited.filter((node) => node !== member);
+  const { asked, ...situation } = step.describe(driver.context, viewer, others);
   const waiting = !isAwaited && (
-    <>
-      <p class="hand-task" role="status">
-        {isLatecomer && `${text.latecomer} `}
-        {named.length === 0 ? text.waitingForAll : waitText.value.waitingFor(view.formatNames(named))}
-        {answers && (
-          <span class="hand-answers">
+    <div class="hand-waiting">
+      <div class="hand-task" role="status">
+        {answers ? (
+          <p class="hand-answers">
             {stripTerms(answers.join('\n'))}
             <Mistakes view={view} />
-          </span>
+          </p>
+        ) : (
+          asked && (
+            <div class="hand-asked">
+              <p class="muted">{byHandText.value.asked(roster.nameOf(asked.player))}</p>
+              <blockquote>
+                <TextWithTerms text={asked.sentence} />
+                <div class="hand-question">
+                  <TextWithTerms text={asked.question} />
+                </div>
+              </blockquote>
+            </div>
+          )
         )}
-      </p>
-      {view.hasControls && (
-        <div class="lab-slots">
+      </div>
+      <div class="lab-aside">
+        <p role="status">
+          {isLatecomer && `${text.latecomer} `}
+          {named.length === 0 ? text.waitingForAll : waitText.value.waitingFor(view.formatNames(named))}
+        </p>
+        {view.hasControls && (
           <Confirmation
             title={text.continueAnyway}
             warning={byHandText.value.skipWarning}
             isShared
             onConfirm={() => act(() => driver.proceed(progress))}
           />
-        </div>
-      )}
-    </>
+        )}
+      </div>
+    </div>
   );
   if (isStaging) {
     const { settingUp, sending, replaying } = byHandText.value;
     const status = progress.run === driver.cluster.readStatus().run ? sending : replaying;
     return (
-      <Screen
-        view={view}
-        {...step.describe(driver.context, viewer)}
-        sentence={progress.run === null ? settingUp : status}
-      >
+      <Screen view={view} {...situation} sentence={progress.run === null ? settingUp : status}>
         {absent.length > 0 && waiting}
       </Screen>
     );
@@ -94,20 +110,12 @@ export function ByHand({ view, step, isAnonymous }: Props) {
       </div>
     );
   const task = tasks[index];
-  if (task !== undefined)
-    return (
-      <TaskScreen
-        key={index}
-        {...{ view, task, index, finish }}
-        waiting={(hasFinished || ready.includes(member ?? '')) && waiting}
-      />
-    );
+  const isDone = hasFinished || ready.includes(member ?? '');
+  // In a secret round, a player who has finished keeps the same screen, so that a neighbour learns nothing from it.
+  if (task !== undefined && (isAnonymous || !isDone))
+    return <TaskScreen key={index} {...{ view, task, index, finish }} waiting={isDone && waiting} />;
   return (
-    <Screen
-      view={view}
-      {...step.describe(driver.context, viewer)}
-      taskId={waiting ? undefined : `${progress.goal}`}
-    >
+    <Screen view={view} {...situation} taskId={waiting ? undefined : `${progress.goal}`}>
       {waiting || (
         <div class="lab-slots">
           <Button kind="main" onClick={() => act(finish)}>
@@ -157,7 +165,7 @@ function TaskScreen({ view, task, index, waiting, finish }: TaskProps) {
     <Screen
       view={view}
       sentence={task.sentence}
-      figure={feedback?.figure ?? task.figure}
+      picture={feedback?.picture ?? task.picture}
       note={waiting ? undefined : task.note}
       isOwnTurn={!waiting}
       taskId={waiting ? undefined : `${progress.goal} ${index}`}
@@ -206,15 +214,15 @@ type ScreenProps = LabViewProps &
     readonly children: ComponentChildren;
   };
 
-function Screen({ view, sentence, figure, note, isOwnTurn, taskId, children }: ScreenProps) {
+function Screen({ view, sentence, picture, note, isOwnTurn, taskId, children }: ScreenProps) {
   return (
-    <main class="cluster-view" data-task={taskId}>
+    <main class="cluster-view by-hand" data-task={taskId}>
       <header>
         <div class="lab-sentence" aria-live="polite">
           {isOwnTurn && <mark>{labsText.value.yourTurn}</mark>} <TextWithTerms text={sentence} />
         </div>
       </header>
-      <HandFigure figure={figure} />
+      <HandPicture picture={picture} />
       {note !== undefined && <p class="hand-note">{stripTerms(note)}</p>}
       <NoticeArea />
       <footer>
@@ -226,12 +234,12 @@ function Screen({ view, sentence, figure, note, isOwnTurn, taskId, children }: S
   );
 }
 
-const preferredSize = { width: 366, height: 320 };
-
-export function HandFigure({ figure }: { readonly figure: Figure }) {
+/** Shows a still picture with the cards and logs of the cluster screen. */
+export function HandPicture({ picture }: { readonly picture: StillPicture }) {
+  const order = useStores().roster.tabs.map(({ id }) => id);
   return (
-    <div class="hand-figure">
-      <FigureView getFigure={() => figure} label={byHandText.value.figure} preferredSize={preferredSize} />
-    </div>
+    <ReplacedPicture.Provider value={drawStillPicture(picture, order)}>
+      <ClusterScene />
+    </ReplacedPicture.Provider>
   );
 }

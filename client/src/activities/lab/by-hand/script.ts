@@ -2,13 +2,12 @@ import type { NodeId, Observation } from '@quorate/protocols/core';
 import { QuorateError } from '../../../api/error.js';
 import type { StartOptions } from '../../../api/types.js';
 import { requireControl } from '../../../cluster/cluster.js';
-import type { Arrow } from '../../../figure/parts/arrow.js';
 import { without } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
 import { areConnected, setUpSpeed } from '../../stage/start.js';
 import type { RoundContext } from '../lab.js';
 import { clearBreakpoints } from '../round-parts.js';
-import type { NodeState } from './node-figure.js';
+import { encodeScene } from './scene.js';
 import { type Alias, getAlias, type Message, ScriptedRun, type Turn } from './scripted-run.js';
 
 export type NameOf = (node: Alias) => string;
@@ -35,27 +34,32 @@ export type ScriptStep<State> = {
   story(nameOf: NameOf): string;
 };
 
+export type MessageNotes = {
+  /** Replaces the label of a reply, which a figure recognizes only by the request before it. */
+  readonly label?: string | undefined;
+  readonly value?: string | undefined;
+  /** A second line, with the fields that a decision depends on. */
+  readonly detail?: string | undefined;
+};
+
 /** What a protocol supplies for a round by hand. */
 export type Script<State> = {
   readonly protocol: string;
   readonly nodeCount: number;
   readonly options?: StartOptions['options'];
-  /** Returns the few fields that the screens need, as JSON. They are stored in the round's facts. */
+  /** Returns the fields that the decisions depend on, as JSON. If they change between two steps, the run is replayed. */
   readState(observation: Observation): State;
-  describeNode(state: State, node: Alias, nameOf: NameOf): NodeState;
-  /** Returns undefined for a message that is neither recorded nor drawn. */
-  describeMessage(message: Message, nameOf: NameOf): Pick<Arrow, 'label' | 'tone'> | undefined;
+  /** Returns the command that the leader of an epoch proposes at an index or a sequence number, if there is a log. */
+  getCommand?(index: number, epoch: number): string;
+  /** Returns a line for a node's card, if a decision depends on something that the protocol's figure omits. */
+  describeStatus?(state: State, node: Alias, nameOf: NameOf): string | undefined;
+  /** Returns what the protocol's figure lacks about a message, or undefined if it is neither recorded nor drawn. */
+  describeMessage(message: Message): MessageNotes | undefined;
   /** Returns every `rule` of the steps' decisions, in a fixed order. The teacher sees how many players broke each. */
   listRules(): readonly string[];
   /** Stages the round's initial state. If the protocol assigns the roles, it returns the nodes in their order. */
   prepare?(run: ScriptedRun): Promise<readonly NodeId[] | undefined>;
   readonly steps: { readonly [name: string]: ScriptStep<State> };
-};
-
-/** The turns of a step, and each node's state afterwards. Null stands for a node that is down. */
-export type Scene<State> = {
-  readonly turns: readonly Turn<State>[];
-  readonly states: readonly (State | null)[];
 };
 
 export type ScriptFacts = {
@@ -64,7 +68,7 @@ export type ScriptFacts = {
   readonly spares?: readonly NodeId[];
   /** Number of steps that the nodes have played. */
   readonly played: number;
-  /** The latest step's `Scene`, as JSON. A reloaded page needs no trace to show it. */
+  /** The latest step's encoded `Scene`. A reloaded page needs no trace to show it. */
   readonly scene: string;
   readonly deciders: readonly Alias[];
   /** Changes if the run has been disturbed since that step, or if a page has begun the next one. */
@@ -95,13 +99,11 @@ export async function playStep<State>(
   await clearBreakpoints(stage);
   await stage.hold({ event: 'send' });
 
-  const isDrawn = (message: Message) => script.describeMessage(message, String) !== undefined;
-  const turns = [await step.play(run)].flat().map(({ node, before, after, received, sent }) => ({
-    node,
-    before: script.readState(before),
-    after: script.readState(after),
-    received: received.filter(isDrawn),
-    sent: sent.filter(isDrawn),
+  const isDrawn = (message: Message) => script.describeMessage(message) !== undefined;
+  const turns = [await step.play(run)].flat().map((turn) => ({
+    ...turn,
+    received: turn.received.filter(isDrawn),
+    sent: turn.sent.filter(isDrawn),
   }));
   if (listIncarnations(run) !== incarnations)
     throw new QuorateError('unreachable', 'A node restarted during the step.');
@@ -109,7 +111,7 @@ export async function playStep<State>(
     nodes: run.nodes,
     spares,
     played: earlier.length + 1,
-    scene: JSON.stringify({ turns, states: readStates(script, run) } satisfies Scene<State>),
+    scene: encodeScene({ turns, nodes: run.nodes.map((_, i) => ({ after: run.observe(getAlias(i)) })) }),
     deciders: turns.map(({ node }) => node),
     fingerprint: getFingerprint(script, run),
   };
@@ -124,7 +126,7 @@ async function startRun<State>(script: Script<State>, stage: Stage, voters: read
   return new ScriptedRun(stage, (await script.prepare?.(new ScriptedRun(stage, voters))) ?? voters);
 }
 
-function readStates<State>(script: Script<State>, run: ScriptedRun): Scene<State>['states'] {
+function readStates<State>(script: Script<State>, run: ScriptedRun): readonly (State | null)[] {
   return run.nodes.map((_, i) => {
     const observation = run.observe(getAlias(i));
     return observation === undefined ? null : script.readState(observation);

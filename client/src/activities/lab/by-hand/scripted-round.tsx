@@ -1,14 +1,14 @@
 import { assert, type NodeId } from '@quorate/protocols/core';
-import type { Arrow } from '../../../figure/parts/arrow.js';
 import { useRoster } from '../../../workbench/stores/index.js';
 import { stripTerms } from '../../glossary/terms.js';
 import { without } from '../../stage/nodes.js';
 import type { Round, RoundContext, RoundViewProps } from '../lab.js';
 import { byHandText } from '../text.js';
-import { HandFigure } from './ByHand.js';
-import { drawAllNodes, drawOwnNode, type NamedNode } from './node-figure.js';
-import { playStep, type Scene, type Script, type ScriptFacts, type ScriptStep } from './script.js';
-import { type Alias, getAlias, type Message, type Turn } from './scripted-run.js';
+import { HandPicture } from './ByHand.js';
+import { decodeScene, encodeScene } from './scene.js';
+import { ScenePicture } from './scene-picture.js';
+import { playStep, type Script, type ScriptFacts, type ScriptStep } from './script.js';
+import { type Alias, getAlias, type Turn } from './scripted-run.js';
 import type { StepByHand, Task, Viewer } from './task.js';
 
 type Context = RoundContext<ScriptFacts>;
@@ -33,27 +33,42 @@ export function createRoundByHand<State>(
       return turns.filter(({ node }) => isOwn(node)).map((turn) => createTask(step, turn));
     },
     listAnswers(context, { nameOf }, players) {
-      const { turns, getName } = readScene(script, context.facts, nameOf);
+      const { turns, getName, decide } = readScene(script, context.facts, nameOf);
       const played = players.map((player) => getOwnNode(context, player));
       return turns
         .filter(({ node }) => played.includes(node))
         .map((turn) => {
-          const { choices, answer, reason } = step.decide(turn, getName);
+          const { choices, answer, reason } = decide(step, turn);
           return byHandText.value.answer(getName(turn.node), choices[answer] ?? answer, reason);
         });
     },
-    describe(context, { self, nameOf }) {
-      const { nodes, getName, drawInboxes } = readScene(script, context.facts, nameOf);
-      const own = nodes.find(({ id }) => self !== null && id === getOwnNode(context, self));
+    describe(context, { self, nameOf }, awaited) {
+      const { turns, picture, getName, decide } = readScene(script, context.facts, nameOf);
+      const own = self === null ? undefined : getOwnNode(context, self);
       const sentence = step.story(getName);
-      if (own !== undefined) return { sentence, figure: drawOwnNode(own, nodes) };
-      return { sentence, figure: context.facts.played === index + 1 ? drawInboxes() : drawAllNodes(nodes) };
+      if (context.facts.played !== index + 1) return { sentence, picture: picture.drawEnd(own, own) };
+      const [asked] = awaited.flatMap((player) =>
+        turns.filter(({ node }) => node === getOwnNode(context, player)).map((turn) => ({ player, turn })),
+      );
+      // Every player has decided, or only spares have.
+      if (asked === undefined) {
+        const ownTurns = turns.filter(({ node }) => node === own);
+        return { sentence, picture: picture.drawAfter(ownTurns.length > 0 ? ownTurns : turns, own) };
+      }
+      return {
+        sentence,
+        picture: picture.drawBefore(own === undefined ? turns : [asked.turn], own),
+        asked: { ...decide(step, asked.turn), player: asked.player },
+      };
     },
   });
-  function Result({ facts }: RoundViewProps<ScriptFacts>) {
+  function Result(props: RoundViewProps<ScriptFacts>) {
     const roster = useRoster();
+    const { picture } = readScene(script, props.facts, (node) => roster.nameOf(node));
     return (
-      <HandFigure figure={drawAllNodes(readScene(script, facts, (node) => roster.nameOf(node)).nodes)} />
+      <HandPicture
+        picture={picture.drawEnd(props.self === null ? undefined : getOwnNode(props, props.self))}
+      />
     );
   }
   const goals = Object.entries(script.steps).map(
@@ -63,7 +78,7 @@ export function createRoundByHand<State>(
     minPlayers: script.nodeCount,
     setUp: async (_, players) => ({
       nodes: players.slice(0, script.nodeCount),
-      scene: JSON.stringify({ turns: [], states: [] }),
+      scene: encodeScene({ turns: [], nodes: [] }),
     }),
     listRules: () => script.listRules().map(stripTerms),
     goals: Object.fromEntries(goals),
@@ -79,49 +94,30 @@ function getOwnNode({ players, facts }: Context, player: NodeId): Alias {
 }
 
 function readScene<State>(script: Script<State>, facts: ScriptFacts, nameOf: Viewer['nameOf']) {
-  const { turns, states }: Scene<State> = JSON.parse(facts.scene);
+  const scene = decodeScene(facts.scene);
   const getName = (alias: Alias) => nameOf(facts.nodes.find((_, i) => getAlias(i) === alias) ?? alias);
-  const describe = (id: Alias, state: State | null | undefined): NamedNode => ({
-    id,
-    name: getName(id),
-    ...(state ? script.describeNode(state, id, getName) : {}),
-  });
-  const nodes = facts.nodes.map((_, i) => describe(getAlias(i), states[i]));
-  const listArrows = (messages: readonly Message[], fate: Arrow['fate']): readonly Arrow[] =>
-    messages.map((message, i) => ({
-      ...message,
-      id: String(i),
-      fate,
-      ...script.describeMessage(message, getName),
-    }));
-  const createTask = (step: ScriptStep<State>, turn: Turn<State>): Task => {
-    const { sentence, question, choices, answer, rule, reason } = step.decide(turn, getName);
+  const picture = new ScenePicture(script, scene, facts.nodes, getName);
+  const decide = (step: ScriptStep<State>, turn: Turn) =>
+    step.decide(
+      { ...turn, before: script.readState(turn.before), after: script.readState(turn.after) },
+      getName,
+    );
+  const createTask = (step: ScriptStep<State>, turn: Turn): Task => {
+    const { sentence, question, choices, answer, rule, reason } = decide(step, turn);
     assert(answer in choices, `the answer "${answer}" is not a choice of "${question}"`);
     const brokenRule = script.listRules().indexOf(rule);
     assert(brokenRule >= 0, `listRules lacks "${rule}"`);
-    // Only the last message to each node is drawn, because a new PBFT primary sends four.
-    const answers = [...new Map(turn.sent.map((message) => [message.to, message])).values()];
-    const [received, sent] = [listArrows(turn.received, 'delivered'), listArrows(answers, 'ready')];
-    const after = drawOwnNode(describe(turn.node, turn.after), nodes, sent.length > 0 ? sent : received);
+    const after = picture.drawAfter([turn], turn.node);
     return {
       sentence,
       question,
-      figure: drawOwnNode(describe(turn.node, turn.before), nodes, received),
+      picture: picture.drawBefore([turn], turn.node),
       choices,
       getFeedback: (choice) =>
         choice === answer
-          ? { isCorrect: true, text: reason, figure: after }
+          ? { isCorrect: true, text: reason, picture: after }
           : { isCorrect: false, text: rule, brokenRule },
     };
   };
-  // The states after the step would give the answers away.
-  const drawInboxes = () =>
-    drawAllNodes(
-      nodes.map(({ id }, i) => describe(id, turns.find(({ node }) => node === id)?.before ?? states[i])),
-      listArrows(
-        turns.flatMap(({ received }) => received),
-        'delivered',
-      ),
-    );
-  return { turns, nodes, getName, createTask, drawInboxes };
+  return { turns: scene.turns, picture, getName, decide, createTask };
 }

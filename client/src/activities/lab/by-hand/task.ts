@@ -1,8 +1,14 @@
 import type { NodeId } from '@quorate/protocols/core';
-import type { Figure } from '../../../figure/figure.js';
+import type { StillPicture } from '../../../workbench/picture/still-picture.js';
 import type { Facts } from '../../lesson/lesson.js';
 
-export type Situation = { readonly sentence: string; readonly figure: Figure };
+export type Situation = { readonly sentence: string; readonly picture: StillPicture };
+
+/** What a viewer without a task sees. */
+export type Wait = Situation & {
+  /** The task of the player in the picture, unless it is secret. */
+  readonly asked?: Pick<Task, 'sentence' | 'question'> & { readonly player: NodeId };
+};
 
 export type Feedback = {
   readonly text: string;
@@ -10,8 +16,8 @@ export type Feedback = {
   readonly isCorrect?: boolean;
   /** The position of the rule that a wrong choice breaks, among the round's rules. */
   readonly brokenRule?: number;
-  /** Replaces the task's figure. */
-  readonly figure?: Figure;
+  /** Replaces the task's picture. */
+  readonly picture?: StillPicture;
 };
 
 /** One decision of a player. */
@@ -44,6 +50,6 @@ export type StepByHand<Context> = {
   listTasks(context: Context, viewer: Viewer): readonly Task[];
   /** Returns these players' correct decisions, one line each, for a teacher who is helping the group. */
   listAnswers?(context: Context, viewer: Viewer, players: readonly NodeId[]): readonly string[];
-  /** Returns what a viewer without a task sees. */
-  describe(context: Context, viewer: Viewer): Situation;
+  /** Returns what a viewer sees who has no task, or has finished it and waits for the players in `awaited`. */
+  describe(context: Context, viewer: Viewer, awaited: readonly NodeId[]): Wait;
 };

@@ -9,7 +9,6 @@ import {
 } from '../../../activities/lab/by-hand/scripted-run.js';
 import { defineRound } from '../../../activities/lab/lab.js';
 import { defineRoundText, defineTaskText } from '../../../activities/lab/prose.js';
-import { getValueTone } from '../../../figure/value-tone.js';
 import { getPaxosNodeState } from '../../../protocols/paxos/ballots.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import prose from './en.md';
@@ -113,23 +112,15 @@ export const paxosByHand = defineRound({
     protocol: 'paxos',
     nodeCount: 4,
     readState,
-    describeNode({ promised, accepted, isLearned }) {
-      const { states } = text.value;
-      const role = promised > 0 ? states.promised(promised) : states.noPromise;
-      if (accepted === 0) return { role, status: states.noValue };
-      const status = isLearned ? states.learned : states.accepted(accepted);
-      return { role, status, value: exampleValues.value.pizza, isTentative: !isLearned };
-    },
     describeMessage({ from, to, info: { kind, epoch, entries, summary } }) {
-      const { messages } = text.value;
       // A proposer's own acceptance would cover its Accept.
       if (from === to || (kind === 'Accepted' && from === `n${epoch}`)) return undefined;
-      const name = `${kind === 'Refused' ? messages.rejected : kind} ${epoch}`;
-      if (entries === 0)
-        return { label: kind === 'Promise' ? `${name}\n${messages.empty}` : name, tone: 'plain' };
-      const value = exampleValues.value[getValue(summary['by'])];
-      const content = kind === 'Promise' ? messages.report(Number(summary['accepted']), value) : value;
-      return { label: `${name}\n${content}`, tone: getValueTone(value) };
+      const value = entries === 0 ? undefined : exampleValues.value[getValue(summary['by'])];
+      if (kind !== 'Promise') return { value };
+      return {
+        value,
+        detail: value ? text.value.acceptedIn(Number(summary['accepted'])) : text.value.noValue,
+      };
     },
     async prepare(run) {
       await run.submit('n1', [exampleValues.value.pizza], 'Prepare');

@@ -1,13 +1,12 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { type ManualPhase, manualPhases } from '@quorate/runtime/faults';
-import { drawAllNodes } from '../../../activities/lab/by-hand/node-figure.js';
 import type { StepByHand, Task, Viewer } from '../../../activities/lab/by-hand/task.js';
 import type { RoundContext } from '../../../activities/lab/lab.js';
 import { without } from '../../../activities/stage/nodes.js';
-import type { Figure } from '../../../figure/figure.js';
 import { logs } from '../../../figure/parts/logs.js';
 import { fitName, truncate } from '../../../figure/shapes.js';
 import { getValueTone } from '../../../figure/value-tone.js';
+import { labelsText } from '../../../protocols/common/text.js';
 import { listKnownPlayers } from '../../../workbench/byzantine/manual/ChoiceForm.js';
 import { formatRequest } from '../../../workbench/byzantine/manual/SlotTables.js';
 import {
@@ -18,6 +17,7 @@ import {
   requestIndexes,
 } from '../../../workbench/byzantine/manual/slot-messages.js';
 import { phaseNames } from '../../../workbench/byzantine/text.js';
+import type { StillPicture } from '../../../workbench/picture/still-picture.js';
 import { findCorrectVote } from './correct-replica.js';
 import { getSlot, type SecretFacts } from './facts.js';
 import { taskText } from './task-text.js';
@@ -37,7 +37,7 @@ export const briefing = createReplicaStep(null, (context, node, nameOf) => {
       facts.playerCount === 1
         ? secret.sentences.oneByzantine
         : secret.sentences.twoByzantine(nameOf(facts.primary)),
-    figure: drawReplicas(context, nameOf),
+    picture: drawInbox(context, node, 0, nameOf),
     question: isAlone(context) ? secret.soloRole : secret.hideScreen,
     choices: { show: text.value.showRole },
     getFeedback: () => ({ text: describeRole(context, node, nameOf) }),
@@ -62,7 +62,7 @@ export function createPhaseStep(phase: ManualPhase): StepByHand<Context> {
         `${describeRole(context, node, nameOf)} ${first}`,
         ...listSent(context, node, manualPhases.indexOf(phase), nameOf),
       ].join('\n'),
-      figure: drawInbox(context, node, manualPhases.indexOf(phase), nameOf),
+      picture: drawInbox(context, node, manualPhases.indexOf(phase), nameOf),
       question: isSender
         ? secret.question(phaseNames[phase])
         : secret[phase === 'Prepare' ? 'guessVote' : 'guessProposal'],
@@ -157,17 +157,17 @@ function createReplicaStep(
 
 /** Returns a step with a task for every member. A learner who is alone sees what a correct replica has received. */
 function createTableStep(
-  createTask: (context: Context, observer: NodeId, nameOf: NameOf) => Omit<Task, 'figure'>,
+  createTask: (context: Context, observer: NodeId, nameOf: NameOf) => Omit<Task, 'picture'>,
 ): StepByHand<Context> {
   return {
     listDeciders: ({ players }) => players,
     listTasks(context, { self, nameOf }) {
       const observer = isAlone(context) ? listCorrect(context).at(-1) : self;
       if (!observer) return [];
-      const figure = context.facts.replicas.includes(observer)
+      const picture = context.facts.replicas.includes(observer)
         ? drawInbox(context, observer, manualPhases.length, nameOf)
         : drawReplicas(context, nameOf);
-      return [{ ...createTask(context, observer, nameOf), figure }];
+      return [{ ...createTask(context, observer, nameOf), picture }];
     },
     describe: describeForSpectator,
   };
@@ -176,7 +176,7 @@ function createTableStep(
 function describeForSpectator(context: Context, { self, nameOf }: Viewer) {
   return {
     sentence: taskText.value.secret.sentences[self === null ? 'spectator' : 'client'],
-    figure: drawReplicas(context, nameOf),
+    picture: drawReplicas(context, nameOf),
   };
 }
 
@@ -227,23 +227,23 @@ function listSent(context: Context, node: NodeId, phaseCount: number, nameOf: Na
     });
 }
 
-function drawReplicas({ facts }: Context, nameOf: NameOf): Figure {
-  const { primary, backup } = text.value;
-  return drawAllNodes(
-    facts.replicas.map((id, i) => ({
-      id,
-      name: nameOf(id),
-      isLeader: i === 0,
-      role: i === 0 ? primary : backup,
-    })),
-  );
+/** Draws what everyone knows about the replicas. */
+function drawReplicas({ facts }: Context, nameOf: NameOf, self?: NodeId): StillPicture {
+  const nodes = facts.replicas.map((id) => ({
+    id,
+    name: nameOf(id),
+    isSelf: id === self,
+    isLeader: id === facts.primary,
+    role: { text: text.value[id === facts.primary ? 'primary' : 'backup'] },
+  }));
+  return { nodes, arrows: [], logs: { heading: labelsText.value.headings.sequence } };
 }
 
 /** Draws the messages of the first `phaseCount` phases at one replica, by sender. */
-function drawInbox(context: Context, node: NodeId, phaseCount: number, nameOf: NameOf): Figure {
+function drawInbox(context: Context, node: NodeId, phaseCount: number, nameOf: NameOf): StillPicture {
   const inbox = readInbox(context, node);
   const rows = without(inbox.replicas, node).map((from) => ({
-    name: from === context.facts.primary ? `★ ${truncate(nameOf(from), 50)}` : truncate(nameOf(from), 64),
+    name: truncate(nameOf(from), 64),
     cells: manualPhases.map((phase, i) => {
       const request = findRequest(inbox, phase, from, node);
       if (i >= phaseCount || request === null) return {};
@@ -255,7 +255,10 @@ function drawInbox(context: Context, node: NodeId, phaseCount: number, nameOf: N
     }),
   }));
   const columns = manualPhases.map((phase) => phaseNames[phase]);
-  return [logs({ rows, columns, heading: text.value.from, legend: text.value.inbox, nameWidth: 70 })];
+  return {
+    ...drawReplicas(context, nameOf, node),
+    logs: logs({ rows, columns, heading: text.value.from, legend: text.value.inbox, nameWidth: 70 }),
+  };
 }
 
 function readInbox({ stage, facts }: Context, node: NodeId) {

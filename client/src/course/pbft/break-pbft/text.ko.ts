@@ -7,7 +7,7 @@ export const breakPbftLab: typeof text.value = {
   everyone: (request) => `모두: ${request}`,
   split: (name, request, other) => `${name}: ${request}\n나머지: ${other}`,
   from: '보낸 쪽',
-  inbox: '받은 메시지 (★는 프라이머리)',
+  inbox: '내가 받은 메시지',
   cannotKnow: '알 수 없음',
   giveUp: '판정 없이 끝내기',
   figure: {
@@ -21,7 +21,6 @@ export const breakPbftLab: typeof text.value = {
     votesTwice: '양쪽에 모두 투표',
     suppose: (count) => (count === 1 ? '비잔틴이 하나라면' : '비잔틴이 둘이라면'),
   },
-  roles: { primary: (view) => `프라이머리, 뷰 ${view}`, backup: (view) => `백업, 뷰 ${view}` },
   states: {
     proposed: 'PRE-PREPARE 보냄',
     accepted: 'PREPARE 보냄',

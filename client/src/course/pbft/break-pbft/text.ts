@@ -7,7 +7,7 @@ export const text = defineText('breakPbftLab', {
   everyone: (request: string) => `Everyone:\n${request}`,
   split: (name: string, request: string, other: string) => `${name}: ${request}\nOthers: ${other}`,
   from: 'from',
-  inbox: 'received by you (★ is the primary)',
+  inbox: 'received by you',
   cannotKnow: 'Cannot know',
   giveUp: 'End without a verdict',
   figure: {
@@ -20,10 +20,6 @@ export const text = defineText('breakPbftLab', {
     bestAttack: (count: number): string => (count === 1 ? 'Best attack alone' : 'Best attack together'),
     votesTwice: 'Votes for both',
     suppose: (count: number): string => (count === 1 ? 'If one is Byzantine' : 'If two are Byzantine'),
-  },
-  roles: {
-    primary: (view: number) => `primary, view ${view}`,
-    backup: (view: number) => `backup, view ${view}`,
   },
   states: {
     proposed: 'sent PRE-PREPARE',

@@ -11,7 +11,6 @@ import { defineRound } from '../../../activities/lab/lab.js';
 import { defineRoundText } from '../../../activities/lab/prose.js';
 import { without } from '../../../activities/stage/nodes.js';
 import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
-import { getValueTone } from '../../../figure/value-tone.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { findSlot } from '../queries.js';
 import prose from './en.md';
@@ -20,11 +19,6 @@ import { text } from './text.js';
 
 const replicas = ['n1', 'n2', 'n3', 'n4'];
 const firstBackups = replicas.slice(1);
-const messageNames: { readonly [kind: string]: string } = {
-  PrePrepare: 'PRE-PREPARE',
-  Prepare: 'PREPARE',
-  Commit: 'COMMIT',
-};
 
 /** Returns the request that the script's primary proposes in a view. */
 function getRequest(view: number): string {
@@ -103,25 +97,17 @@ export const threePhases = defineRound({
     protocol: 'pbft',
     nodeCount: replicas.length,
     readState,
-    describeNode({ view, slot }, node) {
-      const { roles, states } = text.value;
-      const isLeader = node === `n${view + 1}`;
-      const role = roles[isLeader ? 'primary' : 'backup'](view);
-      if (slot === undefined) return { role, isLeader };
-      const isTentative = slot.phase !== 'executed';
-      const accepted = isLeader ? states.proposed : states.accepted;
-      const current =
-        slot.phase === 'pre-prepared' ? accepted : isTentative ? states.prepared : states.executed;
-      const status = slot.view < view ? states.earlier : current;
-      return { role, isLeader, status, value: getRequest(slot.view), isTentative };
+    getCommand: (_, view) => getRequest(view),
+    describeStatus({ view, slot }, node) {
+      const { states } = text.value;
+      if (slot === undefined) return undefined;
+      if (slot.view < view) return states.earlier;
+      if (slot.phase === 'pre-prepared') return node === `n${view + 1}` ? states.proposed : states.accepted;
+      return slot.phase === 'executed' ? states.executed : states.prepared;
     },
     describeMessage({ info: { kind, epoch, entries } }) {
-      if (kind === 'ViewChange')
-        return { label: `VIEW-CHANGE\n${text.value.reported(entries)}`, tone: 'plain' };
-      const [name, request] = [messageNames[kind], getRequest(epoch)];
-      return name === undefined
-        ? undefined
-        : { label: `${name}\n1, ${request}`, tone: getValueTone(request) };
+      if (kind === 'ViewChange') return { detail: text.value.reported(entries) };
+      return ['PrePrepare', 'Prepare', 'Commit'].includes(kind) ? { value: getRequest(epoch) } : undefined;
     },
     listRules() {
       const { propose, prepare, commit, viewChange, newView, execute, explain } = taskText.value;

@@ -5,7 +5,7 @@ import type { Alias, ScriptedRun, Turn } from '../../../activities/lab/by-hand/s
 import { defineRound } from '../../../activities/lab/lab.js';
 import { defineRoundText, defineTaskText } from '../../../activities/lab/prose.js';
 import { without } from '../../../activities/stage/nodes.js';
-import { getValueTone } from '../../../figure/value-tone.js';
+import { labelsText } from '../../../protocols/common/text.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import prose from './en.md';
 import { text } from './text.js';
@@ -171,13 +171,6 @@ function createCommitStep(senders: readonly Alias[]): ScriptStep<State> {
   };
 }
 
-function describeEntry({ terms, commitIndex }: State, index: number) {
-  const term = terms[index - 1];
-  if (term === undefined) return {};
-  const value = getCommand(index, term);
-  return { text: `t${term} ${value}`, value, tone: getValueTone(value), isCommitted: index <= commitIndex };
-}
-
 /** A split vote, an election and a log repair, in which each condition of the voting rule causes a refusal. */
 export const raftByHand = defineRound({
   text: defineRoundText(prose, 'byHand'),
@@ -190,33 +183,20 @@ export const raftByHand = defineRound({
     nodeCount: 4,
     options: { leaderNoOp: 'on-demand' },
     readState,
-    describeNode(state, _node, nameOf) {
-      const { roles, votedFor, notVoted } = text.value;
-      const { vote } = state;
-      const role = state.role === 'leader' || state.role === 'candidate' ? state.role : 'follower';
+    getCommand,
+    describeStatus: ({ vote }, _node, nameOf) =>
+      typeof vote === 'string' ? text.value.votedFor(nameOf(vote)) : text.value.notVoted,
+    describeMessage({ info: { kind, entries, answer, summary } }) {
+      const read = (field: string) => Number(summary[field]);
       return {
-        role: roles[role](state.term),
-        status: typeof vote === 'string' ? votedFor(nameOf(vote), state.term) : notVoted,
-        isLeader: role === 'leader',
-        log: Array.from({ length: lastIndex }, (_, i) => describeEntry(state, i + 1)),
-      };
-    },
-    describeMessage({ info: { kind, epoch, entries, answer = 'no', summary } }) {
-      const { messages } = text.value;
-      const previous = Number(summary['prevLogIndex']);
-      const commands = Array.from({ length: entries }, (_, i) => getCommand(previous + i + 1, epoch));
-      const label = {
-        RequestVote: messages.requestVote(
-          epoch,
-          Number(summary['lastLogIndex']),
-          Number(summary['lastLogTerm']),
-        ),
-        RequestVoteResponse: messages.vote[answer],
+        RequestVote: { detail: text.value.lastEntry(read('lastLogIndex'), read('lastLogTerm')) },
+        RequestVoteResponse: {},
         AppendEntries:
-          entries > 0 && messages.append(commands.join(', '), previous, Number(summary['prevLogTerm'])),
-        AppendEntriesResponse: messages.appended[answer],
+          entries > 0
+            ? { detail: text.value.previousEntry(read('prevLogIndex'), read('prevLogTerm')) }
+            : undefined,
+        AppendEntriesResponse: answer === 'yes' ? { label: labelsText.value.stored(read('matchIndex')) } : {},
       }[kind];
-      return label ? { label, tone: 'plain' } : undefined;
     },
     async prepare(run) {
       const { stage } = run;

@@ -1,19 +1,9 @@
 import type { text } from './text.js';
 
 export const crashRaftLab: typeof text.value = {
-  roles: {
-    follower: (term) => `팔로워, 임기 ${term}`,
-    candidate: (term) => `후보, 임기 ${term}`,
-    leader: (term) => `리더, 임기 ${term}`,
-  },
-  votedFor: (name, term) => `임기 ${term}의 표: ${name}`,
+  votedFor: (name) => `${name}에게 투표함`,
   notVoted: '투표 안 함',
-  messages: {
-    requestVote: (term, index, lastTerm) =>
-      `RequestVote, 임기 ${term}\n마지막: 인덱스 ${index}, 임기 ${lastTerm}`,
-    vote: { yes: '찬성', no: '거절' },
-    append: (commands, index, term) => `AppendEntries: ${commands}\n직전: 인덱스 ${index}, 임기 ${term}`,
-    appended: { yes: '수락', no: '거절' },
-  },
+  lastEntry: (index, term) => `마지막 항목 #${index}, t${term}`,
+  previousEntry: (index, term) => `직전 항목 #${index}, t${term}`,
   timeOut: '지금 타임아웃',
 };

@@ -1,5 +1,4 @@
-import { getEpochAtIndex, type NodeId, type Observation } from '@quorate/protocols/core';
-import { formatZxid } from '@quorate/protocols/zab';
+import type { NodeId, Observation } from '@quorate/protocols/core';
 import type { Decision, NameOf } from '../../../activities/lab/by-hand/script.js';
 import { createRoundByHand } from '../../../activities/lab/by-hand/scripted-round.js';
 import {
@@ -14,7 +13,6 @@ import { clearBreakpoints } from '../../../activities/lab/round-parts.js';
 import { takeNodes, without } from '../../../activities/stage/nodes.js';
 import { setUpSpeed } from '../../../activities/stage/start.js';
 import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
-import { createValueCell } from '../../../protocols/common/figure.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import {
   commit,
@@ -70,7 +68,7 @@ type State = ReturnType<typeof readState>;
 
 function readState(node: Observation) {
   const { epoch: promised, lastIndex, commitIndex } = node;
-  return { promised, lastIndex, commitIndex, oldEpoch: getEpochAtIndex(node, 1) };
+  return { promised, lastIndex, commitIndex };
 }
 
 /** Commits pizza, lets tea reach one follower, and partitions the leader until that follower has been elected. */
@@ -129,29 +127,17 @@ export const discoveryByHand = defineRound({
     nodeCount: 4,
     options: longTimeouts,
     readState,
-    describeNode({ promised, oldEpoch, lastIndex, commitIndex }, node) {
-      const { roles } = text.value;
-      const { pizza, tea } = exampleValues.value;
-      return {
-        role: { n1: roles.prospective, n4: roles.old }[node] ?? roles.follower,
-        status: text.value.promised(promised),
-        log: [pizza, tea].map((value, i) =>
-          i < lastIndex
-            ? createValueCell(value, i < commitIndex, formatZxid({ epoch: oldEpoch, counter: i + 1 }))
-            : {},
-        ),
-      };
-    },
+    getCommand: (index) => exampleValues.value[index === 1 ? 'pizza' : 'tea'],
+    describeStatus: ({ promised }) => text.value.promised(promised),
     describeMessage({ info: { kind, epoch, summary } }) {
-      const { messages } = text.value;
-      const label = {
-        FollowerInfo: `CEPOCH ${epoch}`,
-        LeaderInfo: `NEWEPOCH ${epoch}`,
-        AckEpoch: messages.report(String(summary['last'])),
-        Propose: messages.proposal(epoch),
-        Ack: Number(summary['index']) > 1 && 'ACK',
+      const index = Number(summary['index']);
+      return {
+        FollowerInfo: {},
+        LeaderInfo: {},
+        AckEpoch: { detail: text.value.lastZxid(String(summary['last'])) },
+        Propose: { detail: text.value.sentIn(epoch) },
+        Ack: index > 1 ? { label: `ACK #${index}`, value: exampleValues.value.tea } : undefined,
       }[kind];
-      return label ? { label, tone: 'plain' } : undefined;
     },
     prepare,
     listRules() {
