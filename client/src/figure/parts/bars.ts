@@ -75,15 +75,19 @@ export function bars({ range: [min, max], rows, marks = [] }: Bars): Panel {
         centreBox({ x: x + width / 2, y: box.y + height + lineHeight / 2 }, size),
         box,
       );
-      const y = box.y + lineHeight;
+      // A mark has one part in each row, so that it does not cross the rows' labels.
+      const drawPart = (i: number): Shape => {
+        const [y, bottom] = [box.y + i * rowHeight + lineHeight, box.y + (i + 1) * rowHeight];
+        return width > 0
+          ? drawBox({ x, y, width, height: bottom - y }, 'tint', mark.tone, 2)
+          : drawLine({ x, y }, { x, y: bottom }, 'line', mark.tone);
+      };
       return [
-        width > 0
-          ? drawBox({ x, y, width, height: height - lineHeight }, 'tint', mark.tone)
-          : drawLine({ x, y }, { x, y: box.y + height }, 'dashed-line', mark.tone),
+        ...rows.map((_, i) => drawPart(i)),
         drawText(mark.label, getCentre(label), { tone: mark.tone, isBold: true }),
       ];
     };
-    return [...marks.flatMap(drawMark), ...rows.flatMap(drawRow)];
+    return [...rows.flatMap(drawRow), ...marks.flatMap(drawMark)];
   };
   return { minSize: { width: 200, height: rows.length * rowHeights.min + lineHeight + 2 }, draw };
 }
