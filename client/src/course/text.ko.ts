@@ -33,7 +33,6 @@ export const courseAssignments: typeof english.assignmentsText.value = {
 
 export const broadcastFigure: typeof broadcastFigureText.value = {
   sender: '송신자',
-  senderCrashed: '송신자 다운',
   delivered: '전달됨',
   missed: '전달 안 됨',
   noRelay: '중계하지 않음',
@@ -51,8 +50,8 @@ export const paxosFigure: typeof paxosFigureText.value = {
   promised: (ballot) => `${ballot}번 약속`,
   accepted: (ballot, value) => `${ballot}번 ${value} 수락`,
   acceptedNumber: (ballot) => `${ballot}번 수락`,
-  refusesLower: '낮은 번호 거절',
-  noHigherPromise: '더 높은 약속 없음',
+  refusesLower: '작은 번호는 거절',
+  noHigherPromise: '더 큰 약속 없음',
   noPromise: '약속한 적 없음',
   adopts: (value, ballots) => `${value} 채택: ${ballots.join(' > ')}`,
   backsOff: '재시도 전 대기',

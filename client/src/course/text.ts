@@ -26,7 +26,6 @@ export const assignmentsText = defineText('courseAssignments', {
 
 export const broadcastFigureText = defineText('broadcastFigure', {
   sender: 'sender',
-  senderCrashed: 'sender crashed',
   delivered: 'delivered',
   missed: 'not delivered',
   noRelay: 'does not relay',

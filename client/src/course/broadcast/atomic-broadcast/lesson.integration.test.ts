@@ -19,6 +19,9 @@ testLesson('only atomic broadcast delivers two senders’ messages in one order'
   expect(ordersAt('same')).toEqual(Array(3).fill([tea, pizza]));
   expect(at('same').labels).toEqual(expect.arrayContaining(['1. tea', '2. pizza']));
   expect(listDeliverers(at('crash').events, soup)).toEqual([]);
+  // The sender never stores its own message, so the others deliver it without its acknowledgement.
+  expect(at('crash').observe(first)?.lastIndex).toBe(2);
+  expect(at('conclusion').observe(first)).toBeUndefined();
   expect(ordersAt('conclusion').map((order) => order[2])).toEqual([soup, undefined, soup]);
 });
 

@@ -42,7 +42,7 @@ export const atomicBroadcast = defineLesson({
     predict: { figure: drawReplicas, answer: 'first' },
     different: { figure: drawReplicas },
     same: { figure: drawReplicas },
-    crash: { figure: drawReplicas },
+    crash: { figure: drawReplicas, answer: 'both' },
     conclusion: { figure: drawReplicas },
     explore: {},
   },
@@ -52,6 +52,7 @@ export const atomicBroadcast = defineLesson({
     same: commonFacts,
     crash: commonFacts,
     conclusion: commonFacts,
+    explore: { top: String },
   },
   async *play(stage) {
     const { pizza, tea, soup } = exampleValues.value;
@@ -81,7 +82,7 @@ export const atomicBroadcast = defineLesson({
 
     await deliverAll(stage, [soup], [replication]);
     yield { step: 'conclusion', facts };
-    yield { step: 'explore', facts: {} };
+    yield { step: 'explore', facts: { top: leader } };
   },
   experiment: {
     control: 'target',

@@ -1,9 +1,8 @@
 import type { Figure } from '../../../figure/figure.js';
-import { logs } from '../../../figure/parts/logs.js';
 import { keepFirst } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { broadcastFigureText } from '../../text.js';
-import { describeCopies, drawBroadcast, findBroadcast, hasDelivered, listCopies } from '../figure-parts.js';
+import { describeCopies, drawBroadcast, findBroadcast, listCopies } from '../figure-parts.js';
 
 /** Draws the first broadcast, and the retransmission that replaces a lost copy. */
 export function drawRetransmission(run: TracedRun): Figure {
@@ -18,21 +17,4 @@ export function drawRetransmission(run: TracedRun): Figure {
 export function drawCrash(run: TracedRun, sequence: number, isOver = false): Figure {
   const broadcast = findBroadcast(run, run.voters[0] ?? '', sequence);
   return drawBroadcast(run, broadcast, describeCopies(run, broadcast), isOver);
-}
-
-/** Compares the deliveries of both broadcasts. */
-export function drawDeliveries(run: TracedRun): Figure {
-  const text = broadcastFigureText.value;
-  const broadcasts = [1, 2].map((sequence) => findBroadcast(run, run.voters[0] ?? '', sequence));
-  const rows = run.voters.map((node) => ({
-    ...run.node(node),
-    cells: broadcasts.map((each) =>
-      hasDelivered(each, node) ? { text: each.value, tone: each.tone, isCommitted: true } : {},
-    ),
-    note:
-      run.isUp(node) && broadcasts.every((each) => hasDelivered(each, node))
-        ? undefined
-        : ({ text: run.isUp(node) ? text.missed : text.senderCrashed, tone: 'fault', isBold: true } as const),
-  }));
-  return [logs({ rows, columns: 2, heading: text.order, legend: null, noteWidth: 112 })];
 }

@@ -13,7 +13,7 @@ import {
   untilDelivered,
 } from '../set-up.js';
 import prose from './en.md';
-import { drawCrash, drawDeliveries, drawRetransmission } from './figures.js';
+import { drawCrash, drawRetransmission } from './figures.js';
 import { text } from './text.js';
 
 const options = { retransmitMs: 80 };
@@ -45,7 +45,6 @@ export const bestEffort = defineLesson({
     halfway: { figure: (run) => drawCrash(run, 2) },
     predict: { figure: (run) => drawCrash(run, 2), answer: 'neither' },
     missed: { figure: (run, facts) => drawCrash(run, 2, facts !== undefined) },
-    conclusion: { figure: drawDeliveries },
     explore: {},
   },
   facts: {
@@ -86,7 +85,6 @@ export const bestEffort = defineLesson({
     await stage.releaseAll();
     await waitAtFullSpeed(stage);
     yield { step: 'missed', facts };
-    yield { step: 'conclusion', facts: {} };
     yield { step: 'explore', facts: {} };
   },
   experiment: {

@@ -5,7 +5,7 @@ export const failureDetectionLesson: typeof text.value = {
     label: '타임아웃',
     formatValue: (ms) => `${ms}ms`,
     describe: ({ mistakes, detectionMs }) => ({
-      summary: `오판 ${mistakes}건, ${detectionMs}ms 만에 감지`,
+      summary: `잘못된 의심 ${mistakes}건, ${detectionMs}ms 만에 감지`,
       headline: `다운은 ${detectionMs}ms 만에 감지했고 잘못된 의심은 ${mistakes}건입니다.`,
     }),
   }),

@@ -20,7 +20,7 @@ export const text = defineText('gossipLesson', {
     }),
   }),
   figure: {
-    title: (fanOut: number, nodes: number) => `${nodes} nodes; each forwards once, to ${fanOut} at random`,
+    title: (fanOut: number, nodes: number) => `${nodes} nodes, fan-out ${fanOut}`,
     completeRuns: 'Runs with no miss',
     meanReached: 'Mean coverage',
     meanCopies: 'Copies vs flooding',

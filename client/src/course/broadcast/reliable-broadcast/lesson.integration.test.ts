@@ -19,7 +19,7 @@ testLesson('every node relays and delivers the message of a suspected sender', r
   expect(relayersAt('relayed')).toEqual(expect.arrayContaining([holder, one, other]));
   expect(listDeliverers(events, tea).toSorted()).toEqual(nodes.toSorted());
   expect(labels).toEqual(expect.arrayContaining(['(never sent)', 'relay tea', 'duplicate']));
-  expect(at('conclusion').labels.filter((label) => label.startsWith('suspects'))).toHaveLength(3);
+  expect(labels.filter((label) => label.startsWith('suspects'))).toHaveLength(3);
 });
 
 testExperiment(reliableBroadcast, ({ value, result, run }) => {

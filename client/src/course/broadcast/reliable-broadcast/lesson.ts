@@ -17,7 +17,7 @@ import {
   untilSuspected,
 } from '../set-up.js';
 import prose from './en.md';
-import { drawHistory, drawRelays } from './figures.js';
+import { drawRelays } from './figures.js';
 import { text } from './text.js';
 
 /** How long the failure detector takes to suspect a disconnected node: one round of indirect probes. */
@@ -39,7 +39,6 @@ export const reliableBroadcast = defineLesson({
     halfway: { figure: (run) => drawRelays(run) },
     predict: { figure: (run) => drawRelays(run), answer: 'three' },
     relayed: { figure: (run) => drawRelays(run) },
-    conclusion: { figure: drawHistory },
     explore: {},
   },
   facts: {
@@ -74,7 +73,6 @@ export const reliableBroadcast = defineLesson({
     await untilDelivered(stage, tea, listRunningNodes(stage));
     await stage.runFor(2 * slowMotionTransitMs);
     yield { step: 'relayed', facts };
-    yield { step: 'conclusion', facts: {} };
     yield { step: 'explore', facts: {} };
   },
   experiment: {

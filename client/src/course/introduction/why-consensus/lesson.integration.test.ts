@@ -21,8 +21,8 @@ testLesson(
     for (const step of ['consensus', 'silence'] as const)
       expect(listOrders(step, leader, left, right)).toEqual(Array(3).fill('tea soup'));
     expect(at('silence').labels.filter((label) => label.endsWith('no reply'))).toHaveLength(2);
-    expect(listOrders('conclusion', leader, slow)).toEqual(Array(2).fill('tea soup pizza'));
-    expect(at('conclusion').labels).toEqual(expect.arrayContaining(['2/2', 'OK']));
+    expect(listOrders('majority', leader, slow)).toEqual(Array(2).fill('tea soup pizza'));
+    expect(at('majority').labels).toEqual(expect.arrayContaining(['2/2', 'OK']));
   },
 );
 

@@ -30,7 +30,6 @@ export const whyConsensus = defineLesson({
     consensus: { figure: drawAgreedWrites },
     silence: { figure: drawLastWrite },
     majority: { figure: drawLastWrite },
-    conclusion: { figure: drawLastWrite },
     explore: {},
   },
   facts: {
@@ -40,7 +39,6 @@ export const whyConsensus = defineLesson({
     consensus: { leader: String },
     silence: { leader: String, crashed: String, slow: String },
     majority: { leader: String, crashed: String, slow: String },
-    conclusion: { slow: String },
   },
   async *play(stage) {
     const { pizza, tea, soup } = exampleValues.value;
@@ -75,7 +73,6 @@ export const whyConsensus = defineLesson({
     await stage.resume();
     await untilApplied(stage, writeCount, [leader, slow]);
     yield { step: 'majority', facts: { leader, crashed, slow } };
-    yield { step: 'conclusion', facts: { slow } };
     yield { step: 'explore', facts: {} };
   },
   experiment: {

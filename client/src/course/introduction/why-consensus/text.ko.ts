@@ -5,9 +5,12 @@ export const whyConsensusLesson: typeof text.value = {
   experiment: () => ({
     label: '늦출 메시지',
     formatValue: (delays) =>
-      ({ clientA: 'A의 쓰기', clientB: 'B의 쓰기', near: '가까운 레플리카 쪽', far: '먼 레플리카 쪽' })[
-        delays
-      ],
+      ({
+        clientA: 'A의 쓰기',
+        clientB: 'B의 쓰기',
+        near: '가까운 쪽으로 가는 쓰기',
+        far: '먼 쪽으로 가는 쓰기',
+      })[delays],
     describe: ({ left, right }) =>
       left === right
         ? {

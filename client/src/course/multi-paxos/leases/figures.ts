@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/protocols/core';
 import type { Figure, Panel } from '../../../figure/figure.js';
 import type { Actor } from '../../../figure/parts/actor.js';
 import type { Arrow } from '../../../figure/parts/arrow.js';
-import { type BarRow, bars, type Span } from '../../../figure/parts/bars.js';
+import { bars } from '../../../figure/parts/bars.js';
 import { clock, type Detail } from '../../../figure/parts/details.js';
 import { network } from '../../../figure/parts/network.js';
 import { figureText } from '../../../figure/text.js';
@@ -57,31 +57,6 @@ export function drawLease(run: TracedRun): Figure {
       minSize: { width: 360, height: 260 },
     }),
     drawTimeAxis(run),
-  ];
-}
-
-/** Compares the grants with the length of the lease on three clocks: accurate, at the bound, and beyond it. */
-export function drawDriftBound(): Figure {
-  const labels = text.value.figure;
-  const describe = (label: string, rate: number): BarRow => {
-    const endMs = Math.round(leaseMs / rate);
-    const spans: Span[] = [
-      { from: 0, to: Math.min(endMs, grantMs), tone: 'muted' },
-      { from: grantMs, to: endMs, tone: 'fault' },
-    ];
-    return { label, value: `${endMs} ms`, spans };
-  };
-  const rate = 0.5;
-  return [
-    bars({
-      range: [0, leaseMs / rate],
-      rows: [
-        describe(labels.accurate, 1),
-        describe(labels.atBound, leaseMs / grantMs),
-        describe(labels.slow(100 - 100 * rate), rate),
-      ],
-      marks: [{ from: grantMs, to: grantMs, tone: 'plain', label: labels.grantsExpire }],
-    }),
   ];
 }
 
@@ -168,7 +143,12 @@ function describeWrite(run: TracedRun): readonly Arrow[] {
 function drawTimeAxis(run: TracedRun): Panel {
   const [leader = '', successor = ''] = run.voters;
   const labels = text.value.figure;
-  const from = findRenewal(run)?.sentMs ?? run.nowMs;
+  const renewal = findRenewal(run);
+  const from = renewal?.sentMs ?? run.nowMs;
+  const grants =
+    renewal?.endMs == null
+      ? []
+      : [{ from: renewal.endMs, to: renewal.endMs + grantMs, tone: 'muted' as const }];
   const elected = run.eventsOf('role', successor).find((event) => event.role === 'leading');
   const leading = { from: elected === undefined ? run.nowMs : run.getTimeMs(elected), to: run.nowMs };
   const overlap = { from: leading.from, to: Math.min(run.nowMs, getLeaseEndMs(run)) };
@@ -179,12 +159,15 @@ function drawTimeAxis(run: TracedRun): Panel {
         label: labels.lease(run.nameOf(leader), Math.round(100 - 100 * getClockRate(run))),
         spans: [{ from, to: getLeaseEndMs(run), tone: 'muted' }],
       },
-      { label: labels.leads(run.nameOf(successor)), spans: [{ ...leading, tone: 'muted' }] },
+      {
+        label: (elected === undefined ? labels.grantOf : labels.leads)(run.nameOf(successor)),
+        spans: [...grants, { ...leading, tone: 'plain' }],
+      },
     ],
     marks: [
       overlap.to > overlap.from && describeRead(run).length > 0
         ? { ...overlap, tone: 'fault', label: labels.overlap }
-        : { from: run.nowMs, to: run.nowMs, tone: 'muted', label: figureText.value.now },
+        : { from: run.nowMs, to: run.nowMs, tone: 'plain', label: figureText.value.now },
     ],
   });
 }

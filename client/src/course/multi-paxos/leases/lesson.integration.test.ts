@@ -18,7 +18,7 @@ testLesson('a leader with a slow clock serves a stale read under its lease', lea
   expect(getTimeLeftMs(leader, 'heldUntilMs')).toBeGreaterThan(0);
   expect(getTimeLeftMs(successor, 'grantedUntilMs')).toBeLessThanOrEqual(0);
 
-  const violatedAt = (step: 'predict' | 'conclusion') =>
+  const violatedAt = (step: 'predict' | 'stale') =>
     at(step).safety?.invariants.flatMap(({ invariant, verdict }) =>
       verdict === 'violated' ? invariant : [],
     );
@@ -30,7 +30,7 @@ testLesson('a leader with a slow clock serves a stale read under its lease', lea
   expect(at('stale').notes('read-by-lease')).toMatchObject([{ node: leader, data: { index: pizzaSlot } }]);
 
   expect(at('stale').labels).toEqual(expect.arrayContaining(['stale', '2. OK', 'unsafe overlap']));
-  expect(violatedAt('conclusion')).toEqual(['fresh-reads']);
+  expect(violatedAt('stale')).toEqual(['fresh-reads']);
 });
 
 testExperiment(leases, ({ value, result, run }) => {

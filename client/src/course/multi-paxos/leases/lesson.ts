@@ -6,7 +6,7 @@ import { createPartitionFaults } from '../../../cluster/state/faults/partition-f
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { electionTimer, electLeader, path, startMultiPaxos, submitUntilLearned } from '../set-up.js';
 import prose from './en.md';
-import { drawDriftBound, drawLease, driftPercent, grantMs, leaseMs } from './figures.js';
+import { drawLease, driftPercent, grantMs, leaseMs } from './figures.js';
 import { text } from './text.js';
 
 /** The lease then outlasts the lesson, even on slow tabs. */
@@ -37,7 +37,6 @@ export const leases = defineLesson({
     drift: { figure: drawLease },
     predict: { figure: drawLease, answer: 'stale' },
     stale: { figure: drawLease },
-    conclusion: { figure: drawDriftBound },
     explore: {},
   },
   facts: {
@@ -45,8 +44,7 @@ export const leases = defineLesson({
     drift: { leader: String, slowPercent: Number },
     predict: { leader: String, successor: String, pizza: String, tea: String },
     stale: { leader: String, pizza: String, tea: String },
-    explore: { leader: String },
-    conclusion: { driftPercent: Number },
+    explore: { leader: String, driftPercent: Number },
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
@@ -64,8 +62,7 @@ export const leases = defineLesson({
     await untilLeaseExtended(stage, successor);
     await stage.submit(leader, { op: 'get', path });
     yield { step: 'stale', facts: { leader, pizza, tea } };
-    yield { step: 'conclusion', facts: { driftPercent } };
-    yield { step: 'explore', facts: { leader } };
+    yield { step: 'explore', facts: { leader, driftPercent } };
   },
   experiment: {
     control: 'slider',

@@ -14,7 +14,7 @@ export const leasesLesson: typeof text.value = {
             summary: '응답 없음',
             headline: isWithinBound
               ? `${leader}의 리스가 먼저 끝나서 응답하지 않습니다.`
-              : '드리프트가 한도를 넘었지만 이번 읽기는 리스가 끝난 뒤였습니다.',
+              : '한도를 넘었지만, 다행히 읽기 전에 리스가 끝났습니다.',
           },
   }),
   figure: {
@@ -30,11 +30,8 @@ export const leasesLesson: typeof text.value = {
     expired: (name) => `${name} 만료`,
     elapsed: (name, ms, totalMs) => `${name} ${ms}/${totalMs}ms 경과`,
     lease: (name, slowPercent) => `${name}의 리스${slowPercent > 0 ? `, 시계 ${slowPercent}% 느림` : ''}`,
-    leads: (name) => `${name}의 리더 기간`,
-    accurate: '리스, 정확한 시계',
-    atBound: '리스, 허용 한도',
-    slow: (percent) => `리스, ${percent}% 느림`,
-    grantsExpire: '승인 만료',
+    grantOf: (name) => `${name}의 승인`,
+    leads: (name) => `${name}의 승인, 그 뒤로는 리더`,
     overlap: '위험 구간',
   },
 };

@@ -34,11 +34,8 @@ export const text = defineText('leasesLesson', {
     elapsed: (name: string, ms: number, totalMs: number) => `${name}: ${ms} of ${totalMs} ms`,
     lease: (name: string, slowPercent: number) =>
       `${name}’s lease${slowPercent > 0 ? `, clock ${slowPercent}% slow` : ''}`,
-    leads: (name: string) => `${name} as leader`,
-    accurate: 'lease, no drift',
-    atBound: 'lease, at the bound',
-    slow: (percent: number) => `lease, ${percent}% slow`,
-    grantsExpire: 'the grants expire',
+    grantOf: (name: string) => `${name}’s grant`,
+    leads: (name: string) => `${name}’s grant, then ${name} as leader`,
     overlap: 'unsafe overlap',
   },
 });

@@ -13,14 +13,27 @@ type Round = { readonly phase: 1 | 2; readonly tone: Tone; readonly requests: Ro
 
 const slotCount = 3;
 
-export function drawRounds(run: TracedRun): Figure {
-  return [drawSequence(run, ({ requests, replies }) => [requests, replies]), drawSlots(run)];
+/** Draws the first rounds without the slots that the Prepare covers, which would answer the lesson's question. */
+export function drawFirstSlot(run: TracedRun): Figure {
+  return drawRounds(
+    run,
+    listRounds(run, (ballot) => `Prepare ${ballot}`),
+  );
+}
+
+export function drawAllSlots(run: TracedRun): Figure {
+  return drawRounds(run, listRounds(run));
+}
+
+function drawRounds(run: TracedRun, rounds: readonly Round[]): Figure {
+  return [drawSequence(run, rounds, ({ requests, replies }) => [requests, replies]), drawSlots(run)];
 }
 
 /** Draws one row for each round trip, and compares their number with plain Paxos. */
 export function drawCost(run: TracedRun): Figure {
   const labels = text.value.figure;
-  const measured = listRounds(run).map(({ tone }) => tone);
+  const rounds = listRounds(run);
+  const measured = rounds.map(({ tone }) => tone);
   const values = Array.from({ length: slotCount }, (_, i) => findValueTone(run.getCommand(i + 1)) ?? 'plain');
   const describeBar = (label: string, tones: readonly Tone[]) => ({
     label,
@@ -35,12 +48,16 @@ export function drawCost(run: TracedRun): Figure {
     describeBar('Multi-Paxos', measured),
   ];
   const comparison = { ...bars({ range: [0, 2 * slotCount], rows }), minSize: drawSlots(run).minSize };
-  return [drawSequence(run, ({ requests }) => [requests]), comparison];
+  return [drawSequence(run, rounds, ({ requests }) => [requests]), comparison];
 }
 
-function drawSequence(run: TracedRun, getRows: (round: Round) => readonly Row[]): Panel {
+function drawSequence(
+  run: TracedRun,
+  rounds: readonly Round[],
+  getRows: (round: Round) => readonly Row[],
+): Panel {
   const nodes = run.voters.map((id) => ({ ...run.node(id), isLeader: run.observe(id)?.role === 'leading' }));
-  const rows = listRounds(run).map(
+  const rows = rounds.map(
     (round): Band => ({
       label: text.value.figure.phase(round.phase),
       rows: getRows(round),
@@ -63,7 +80,7 @@ function drawSlots(run: TracedRun): Panel {
 /** Maximum number of rounds to consider. A hostile node could report any number. */
 const maxRounds = 16;
 
-function listRounds(run: TracedRun): readonly Round[] {
+function listRounds(run: TracedRun, formatPrepare = text.value.figure.prepare): readonly Round[] {
   const labels = text.value.figure;
   const getKey = ({ epoch, summary }: TracedMessage): string => `${epoch} ${summary['slot']}`;
   const [requests, replies] = [run.messages('Prepare', 'Accept'), run.messages('Promise', 'Accepted')];
@@ -80,7 +97,7 @@ function listRounds(run: TracedRun): readonly Round[] {
           tone,
         }));
       if (phase === 1) {
-        const label = labels.prepare(epoch, Number(summary['after']) + 1);
+        const label = formatPrepare(epoch, Number(summary['after']) + 1);
         return {
           phase,
           tone,

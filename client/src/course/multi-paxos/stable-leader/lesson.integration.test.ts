@@ -7,6 +7,7 @@ import { stableLeader } from './lesson.js';
 testLesson('a stable leader needs one round trip per command', stableLeader, (at) => {
   const { leader } = at('predict').facts;
   expect(at('predict').observe(leader)).toMatchObject({ role: 'leading', commitIndex: 1 });
+  for (const step of ['prepare', 'predict'] as const) expect(at(step).labels).toContain('Prepare 1');
 
   const { events, observe, labels } = at('skipped');
   const requests = events
@@ -21,12 +22,13 @@ testLesson('a stable leader needs one round trip per command', stableLeader, (at
     'phase 2',
     'phase 2',
   ]);
-  expect(at('conclusion').labels).toContain('round trips: 4');
+  expect(labels).toContain('Prepare 1, slots ≥ 1');
 });
 
 testExperiment(stableLeader, ({ value, result, run, labels }) => {
   expect(run.notes('ballot-won')).toHaveLength(1 + value);
   expect(run.voters.map((node) => run.observe(node)?.commitIndex)).toEqual([3, 3, 3]);
   expect(result.roundTrips).toBe(4 + value);
+  expect(labels).toContain(`round trips: ${4 + value}`);
   expect(labels.filter((label) => label.startsWith('phase'))).toHaveLength(result.roundTrips);
 });

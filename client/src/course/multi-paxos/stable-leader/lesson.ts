@@ -5,7 +5,7 @@ import { watchingSpeed } from '../../../activities/stage/start.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { electLeader, startMultiPaxos, submitUntilLearned } from '../set-up.js';
 import prose from './en.md';
-import { drawCost, drawRounds } from './figures.js';
+import { drawAllSlots, drawCost, drawFirstSlot } from './figures.js';
 import { text } from './text.js';
 
 /** The time without a message from the leader after which every acceptor considers another candidate. */
@@ -22,17 +22,14 @@ export const stableLeader = defineLesson({
     load: () => import('../../../../../shared/protocols/src/multi-paxos/leader.ts?raw'),
   },
   steps: {
-    prepare: { figure: drawRounds },
-    accept: { figure: drawRounds },
-    predict: { figure: drawRounds, answer: 'two' },
-    skipped: { figure: drawRounds },
-    conclusion: { figure: drawCost },
+    prepare: { figure: drawFirstSlot },
+    predict: { figure: drawFirstSlot, answer: 'two' },
+    skipped: { figure: drawAllSlots },
     explore: {},
   },
   facts: {
     prepare: { leader: String },
-    accept: { leader: String, pizza: String },
-    predict: { leader: String, tea: String, soup: String },
+    predict: { leader: String, pizza: String, tea: String, soup: String },
     skipped: { leader: String },
   },
   async *play(stage) {
@@ -43,12 +40,10 @@ export const stableLeader = defineLesson({
     yield { step: 'prepare', facts: { leader } };
 
     await submitUntilLearned(stage, leader, pizza, voters);
-    yield { step: 'accept', facts: { leader, pizza } };
-    yield { step: 'predict', facts: { leader, tea, soup } };
+    yield { step: 'predict', facts: { leader, pizza, tea, soup } };
 
     for (const command of [tea, soup]) await submitUntilLearned(stage, leader, command, voters);
     yield { step: 'skipped', facts: { leader } };
-    yield { step: 'conclusion', facts: {} };
     yield { step: 'explore', facts: {} };
   },
   experiment: {

@@ -44,8 +44,8 @@ export function drawMajorities(run: TracedRun): Figure {
         { ...run.node(unknown), details: [labels.mayRestart] },
       ],
       sets: [
+        { label: labels.promising, tone: 'plain', ids: [unknown, later], isQuorum: true },
         { label: labels.accepting(chosen), tone, ids: holders, isQuorum: true },
-        { label: labels.promising, tone: 'plain', ids: [earlier, unknown], isQuorum: true },
       ],
       sharedLabel: labels.reports(chosen),
       notes: [{ text: labels.mustAdopt(chosen), tone }],
@@ -60,7 +60,7 @@ function drawCluster(run: TracedRun, messages: readonly TracedMessage[]): Figure
   const actors = [
     { ...describeProposer(run, second), x: 0.16, y: 0.1 },
     { ...proposer, details, x: 0.64, y: 0.1 },
-    ...placeAcceptors(run, [later, unknown, earlier]),
+    ...placeAcceptors(run, [unknown, later, earlier]),
   ];
   return [
     network({

@@ -1,8 +1,9 @@
+import { appendKoreanParticle as josa } from '../../../ui/text/josa.js';
 import type { text } from './text.js';
 
 export const acceptedValueSurvivesLesson: typeof text.value = {
   experiment: () => ({
-    label: '보고받은 값 이어받기',
+    label: '수락된 값 이어받기',
     describe: ({ isViolation, chosen }) =>
       isViolation
         ? {
@@ -12,10 +13,10 @@ export const acceptedValueSurvivesLesson: typeof text.value = {
         : { summary: '한 값만 선택됨', headline: `${chosen[0]}만 선택됩니다.` },
   }),
   figure: {
-    accepting: (value) => `${value} 값을 선택한 과반수`,
+    accepting: (value) => `${josa(value, '을/를')} 수락한 과반수`,
     promising: '나중에 약속하는 과반수의 예',
     mayRestart: '재시작 가능',
     reports: (value) => `${value} 보고`,
-    mustAdopt: (value) => `다음 제안자도 반드시 ${value} 채택`,
+    mustAdopt: (value) => `다음 제안자도 ${josa(value, '을/를')} 이어받아야 함`,
   },
 };

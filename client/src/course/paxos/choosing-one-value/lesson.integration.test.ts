@@ -1,13 +1,14 @@
-import { hasNode, pickNodes } from '../../../activities/lesson/node-set.js';
 // @module-tag seeded
 
 import { expect } from 'vitest';
 import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { hasNode, pickNodes } from '../../../activities/lesson/node-set.js';
 import { choosingOneValue } from './lesson.js';
 
 testLesson('a value is chosen by different majorities in the two phases', choosingOneValue, (at) => {
-  const { proposer, learner: idle, early, both, late } = at('roles').facts;
-  const { pizza, ballot } = at('prepare').facts;
+  const { proposer, early, both, pizza } = at('promise').facts;
+  const { late, ballot } = at('prepare').facts;
+  const { learner: idle } = at('conclusion').facts;
   const nodesThat = (code: string, step: Parameters<typeof at>[0]) =>
     new Set(
       at(step)
@@ -18,6 +19,13 @@ testLesson('a value is chosen by different majorities in the two phases', choosi
     ...Array(2).fill('proposer'),
     ...Array(3).fill('acceptor'),
   ]);
+
+  expect(at('roles').labels).not.toContain(`Prepare ${ballot}`);
+  expect(at('prepare').labels).toContain(`Prepare ${ballot}`);
+  // The acceptors know the value only once they have received an Accept.
+  const mentionsValue = (step: 'promise' | 'chosen') =>
+    at(step).events.some((event) => event.node === both && JSON.stringify(event).includes(pizza));
+  expect([mentionsValue('promise'), mentionsValue('chosen')]).toEqual([false, true]);
 
   expect(nodesThat('promised', 'prepare')).toEqual(new Set());
   expect(nodesThat('promised', 'promise')).toEqual(new Set([early, both]));

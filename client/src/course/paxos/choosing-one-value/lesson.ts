@@ -20,7 +20,7 @@ export const choosingOneValue = defineLesson({
     load: () => import('../../../../../shared/protocols/src/paxos/acceptor.ts?raw'),
   },
   steps: {
-    roles: { figure: drawPhase1 },
+    roles: { figure: drawPhase1, answer: 'number' },
     prepare: { figure: drawPhase1 },
     promise: { figure: drawPhase1 },
     predict: { figure: drawPhase2, answer: 'all' },
@@ -29,12 +29,12 @@ export const choosingOneValue = defineLesson({
     explore: {},
   },
   facts: {
-    roles: { proposer: String, learner: String, early: String, both: String, late: String },
-    prepare: { proposer: String, late: String, pizza: String, ballot: Number },
-    promise: { early: String, both: String, ballot: Number },
+    roles: { proposer: String, pizza: String },
+    prepare: { proposer: String, late: String, ballot: Number },
+    promise: { proposer: String, early: String, both: String, pizza: String },
     predict: { proposer: String, both: String, late: String, pizza: String },
     chosen: { both: String, late: String, pizza: String },
-    conclusion: { learner: String, pizza: String },
+    conclusion: { proposer: String, learner: String, pizza: String },
   },
   async *play(stage) {
     const { pizza } = exampleValues.value;
@@ -43,14 +43,18 @@ export const choosingOneValue = defineLesson({
     const [proposer, learner, early, both, late] = voters;
     await stage.hold({ event: 'send', kind: 'Prepare', to: [late] }, [proposer]);
     const acceptances = await stage.hold({ event: 'send', kind: 'Accepted' });
-    yield { step: 'roles', facts: { proposer, learner, early, both, late } };
+    yield { step: 'roles', facts: { proposer, pizza } };
 
     await stage.setSpeed(closeUpSpeed);
     const ballot = await sendPrepare(stage, proposer, pizza);
-    yield { step: 'prepare', facts: { proposer, late, pizza, ballot } };
+    yield { step: 'prepare', facts: { proposer, late, ballot } };
 
     await stage.runTo({ event: 'send', kind: 'Accept' }, [proposer]);
-    yield { step: 'promise', facts: { early, both, ballot }, task: { action: 'closeTab', nodes: [early] } };
+    yield {
+      step: 'promise',
+      facts: { proposer, early, both, pizza },
+      task: { action: 'closeTab', nodes: [early] },
+    };
     yield { step: 'predict', facts: { proposer, both, late, pizza } };
 
     await stage.resume();
@@ -60,7 +64,7 @@ export const choosingOneValue = defineLesson({
     await acceptances.release();
     await stage.resume();
     await untilEachStateMatches(stage, without(voters, early), ({ chosen }) => chosen !== null);
-    yield { step: 'conclusion', facts: { learner, pizza } };
+    yield { step: 'conclusion', facts: { proposer, learner, pizza } };
     yield { step: 'explore', facts: {} };
   },
   experiment: {

@@ -10,7 +10,7 @@ export const choosingOneValueLesson: typeof text.value = {
       headline:
         count === 0 && hasMajority
           ? '선택된 값은 없지만 다른 제안자가 이어 갈 수 있습니다.'
-          : `수락이 3표 중 ${count}표이므로 ${isChosen ? '값이 선택되었습니다' : '아직 선택된 값이 없습니다'}.`,
+          : `수락자 3개 중 ${count}개가 수락해서 ${isChosen ? '값이 선택되었습니다' : '아직 선택된 값이 없습니다'}.`,
     }),
   }),
 };

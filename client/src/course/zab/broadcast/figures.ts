@@ -4,7 +4,7 @@ import type { Figure, Panel } from '../../../figure/figure.js';
 import { drawCard } from '../../../figure/parts/card.js';
 import { disk } from '../../../figure/parts/details.js';
 import { network } from '../../../figure/parts/network.js';
-import type { Sequence } from '../../../figure/parts/sequence.js';
+import type { Row, Sequence } from '../../../figure/parts/sequence.js';
 import { type Box, drawBox, drawPath, drawText, type Shape, truncate } from '../../../figure/shapes.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findValueTone } from '../../../figure/value-tone.js';
@@ -23,7 +23,6 @@ import {
   showAsReady,
   type Transaction,
 } from '../figure-parts.js';
-import { text } from './text.js';
 
 const transactionCount = 3;
 
@@ -65,15 +64,12 @@ export function drawPipeline(run: TracedRun): Figure {
 export function drawCatchUp(run: TracedRun): Figure {
   const [, , slow = ''] = listNodes(run);
   const transactions = listTransactions(run).slice(1, transactionCount);
-  const applied = transactions.filter(({ index }) => index <= (run.observe(slow)?.appliedIndex ?? 0));
   const rows = (['Propose', 'Commit'] as const)
     .flatMap((kind) => transactions.flatMap((each) => describeMessages(run, kind, each)))
     .filter(({ to }) => to === slow)
-    .map((arrow, i) => [{ ...arrow, label: `${i + 1}. ${arrow.label}` }]);
-  return drawRows(run, [
-    { label: 'FIFO', rows },
-    ...applied.map(({ command }) => [{ at: slow, text: text.value.figure.applies(command) }]),
-  ]);
+    .map((arrow, i): Row => [{ ...arrow, label: `${i + 1}. ${arrow.label}` }]);
+  const writes = describeWrites(run, transactions, [slow]);
+  return drawRows(run, [{ label: 'FIFO', rows: rows.toSpliced(transactions.length, 0, writes) }]);
 }
 
 /** Draws a leader with the ACK that each follower has sent, or else the proposal that it awaits. */

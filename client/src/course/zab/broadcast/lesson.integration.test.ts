@@ -6,7 +6,7 @@ import { zabBroadcast } from './lesson.js';
 
 testLesson('a ZAB leader pipelines proposals and commits them with a quorum', zabBroadcast, (at) => {
   const { leader, fast, slow } = at('predict').facts;
-  const getIndexes = (step: 'predict' | 'quorum') =>
+  const getIndexes = (step: 'predict' | 'quorum' | 'fifo') =>
     [leader, fast, slow].map((node) =>
       [at(step).observe(node)?.lastIndex, at(step).observe(node)?.commitIndex].join('/'),
     );
@@ -26,7 +26,8 @@ testLesson('a ZAB leader pipelines proposals and commits them with a quorum', za
     ]),
   );
 
-  const received = at('fifo').events.flatMap((event) =>
+  expect(getIndexes('fifo')).toEqual(['3/3', '3/3', '3/1']);
+  const received = at('conclusion').events.flatMap((event) =>
     event.type === 'delivered' && event.node === slow
       ? `${event.info.kind} ${event.info.summary['index']}`
       : [],

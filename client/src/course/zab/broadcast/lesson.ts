@@ -10,6 +10,7 @@ import {
   rankVoters,
   startZab,
   untilApplied,
+  untilStored,
 } from '../set-up.js';
 import prose from './en.md';
 import { drawCatchUp, drawFirstWrite, drawPipeline, drawQuorum, drawTrees } from './figures.js';
@@ -28,7 +29,6 @@ export const zabBroadcast = defineLesson({
   },
   steps: {
     write: { figure: drawFirstWrite },
-    tree: { figure: drawTrees },
     predict: { figure: drawPipeline, answer: 'both' },
     quorum: { figure: drawPipeline },
     fifo: { figure: drawCatchUp },
@@ -37,10 +37,10 @@ export const zabBroadcast = defineLesson({
   },
   facts: {
     write: { leader: String, pizza: String, epoch: Number },
-    tree: { pizza: String },
     predict: { leader: String, fast: String, slow: String, tea: String, soup: String },
     quorum: { leader: String, fast: String, slow: String },
     fifo: { slow: String, tea: String, soup: String },
+    conclusion: { slow: String },
   },
   async *play(stage) {
     const { pizza, tea, soup } = exampleValues.value;
@@ -49,9 +49,9 @@ export const zabBroadcast = defineLesson({
     await stage.setSpeed(watchingSpeed);
     await commit(stage, leader, createExamplePutCommand('lunch', pizza), nodes);
     yield { step: 'write', facts: { leader, pizza, epoch: getEpoch(stage, leader) } };
-    yield { step: 'tree', facts: { pizza } };
 
-    const slowLink = await stage.hold({ event: 'send', to: [slow] }, [leader]);
+    const proposals = await stage.hold({ event: 'send', kind: 'Propose', to: [slow] }, [leader]);
+    const commits = await stage.hold({ event: 'send', kind: 'Commit', to: [slow] }, [leader]);
     const acks = await stage.hold({ event: 'send', kind: 'Ack' });
     await propose(stage, leader, createExamplePutCommand('drink', tea), [leader, fast]);
     const last = await propose(stage, leader, createExamplePutCommand('dinner', soup), [leader, fast]);
@@ -63,11 +63,15 @@ export const zabBroadcast = defineLesson({
     await untilApplied(stage, [leader, fast], last);
     yield { step: 'quorum', facts: { leader, fast, slow } };
 
-    await slowLink.release();
+    await proposals.release();
+    await stage.resume();
+    await untilStored(stage, [slow], last);
+    yield { step: 'fifo', facts: { slow, tea, soup } };
+
+    await commits.release();
     await stage.resume();
     await untilApplied(stage, nodes, last);
-    yield { step: 'fifo', facts: { slow, tea, soup } };
-    yield { step: 'conclusion', facts: {} };
+    yield { step: 'conclusion', facts: { slow } };
     yield { step: 'explore', facts: {} };
   },
   experiment: {

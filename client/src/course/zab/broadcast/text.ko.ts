@@ -1,7 +1,6 @@
 import type { text } from './text.js';
 
 export const zabBroadcastLesson: typeof text.value = {
-  figure: { applies: (command) => `${command} 적용` },
   experiment: () => ({
     label: '느린 팔로워',
     formatValue: (count) => `4개 중 ${count}개`,

@@ -1,7 +1,6 @@
 import { defineText } from '../../../ui/text/language.js';
 
 export const text = defineText('zabBroadcastLesson', {
-  figure: { applies: (command: string) => `applies ${command}` },
   experiment: () => ({
     label: 'Slow followers',
     formatValue: (count: number) => `${count} of 4`,

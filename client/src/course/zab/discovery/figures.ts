@@ -1,7 +1,6 @@
 import type { NodeId } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
 import { disk } from '../../../figure/parts/details.js';
-import { overlap } from '../../../figure/parts/overlap.js';
 import type { Row, Sequence } from '../../../figure/parts/sequence.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { zabFigureText } from '../../text.js';
@@ -94,23 +93,6 @@ export function drawDiscovery(run: TracedRun): Figure {
       ],
     },
   ]);
-}
-
-/** Draws the quorum that has accepted the new epoch, and one that the old leader could ask for ACKs. */
-export function drawQuorums(run: TracedRun): Figure {
-  const { former, elected, follower } = getRoles(run);
-  const { figure } = text.value;
-  const [oldEpoch = 0, epoch = 0] = [former, follower].map((node) => run.observe(node)?.epoch);
-  return [
-    overlap({
-      actors: listNodes(run).map((id) => run.node(id)),
-      sets: [
-        { label: figure.needed(oldEpoch), tone: 'muted', ids: [former, follower], isQuorum: false },
-        { label: figure.promised(epoch), tone: 'muted', ids: [follower, elected], isQuorum: true },
-      ],
-      sharedLabel: figure.rejected(oldEpoch, epoch),
-    }),
-  ];
 }
 
 function getRoles(run: TracedRun): Record<'former' | 'elected' | 'follower', NodeId> {

@@ -28,10 +28,9 @@ testLesson('nodes that have accepted a new epoch reject older ones', zabDiscover
     expect.arrayContaining(['NEWEPOCH 2', 'PROPOSAL (1, 2) tea', '1 < 2: reject', '1 ACK, needs 2']),
   );
 
-  const { observe, labels } = at('conclusion');
+  const { observe } = at('rejected');
   expect(nodes.map((node) => observe(node)?.lastIndex)).toEqual([2, 1, 0]);
   expect(observe(former)).toMatchObject({ role: 'leading', commitIndex: 1 });
-  expect(labels).toEqual(expect.arrayContaining(['Quorum that accepted epoch 2', '1 < 2: reject']));
 });
 
 testExperiment(zabDiscovery, ({ value, result, run }) => {

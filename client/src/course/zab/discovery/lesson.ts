@@ -15,7 +15,7 @@ import {
   untilPhase,
 } from '../set-up.js';
 import prose from './en.md';
-import { drawDiscovery, drawProposal, drawQuorums } from './figures.js';
+import { drawDiscovery, drawProposal } from './figures.js';
 import { text } from './text.js';
 
 /** The experiment's timeouts. A follower abandons a leader that is silent for `syncLimit` ticks. */
@@ -38,7 +38,6 @@ export const zabDiscovery = defineLesson({
     report: { figure: drawDiscovery },
     predict: { figure: drawProposal, answer: 'neither' },
     rejected: { figure: drawProposal },
-    conclusion: { figure: drawQuorums },
     explore: {},
   },
   facts: {
@@ -46,9 +45,8 @@ export const zabDiscovery = defineLesson({
     newEpoch: { elected: String, follower: String, epoch: Number },
     report: { elected: String, follower: String },
     predict: { former: String, elected: String, follower: String, tea: String },
-    rejected: { former: String, oldEpoch: Number, epoch: Number, tea: String },
+    rejected: { former: String, elected: String, oldEpoch: Number, epoch: Number, tea: String },
     explore: { tea: String },
-    conclusion: { former: String, elected: String, follower: String, oldEpoch: Number },
   },
   async *play(stage) {
     const { tea } = exampleValues.value;
@@ -80,8 +78,7 @@ export const zabDiscovery = defineLesson({
     for (const hold of [...backlog, proposals]) await hold.release();
     await stage.resume();
     await untilProposalReceived(stage, others, index);
-    yield { step: 'rejected', facts: { former, oldEpoch, epoch, tea } };
-    yield { step: 'conclusion', facts: { former, elected, follower, oldEpoch } };
+    yield { step: 'rejected', facts: { former, elected, oldEpoch, epoch, tea } };
     yield { step: 'explore', facts: { tea } };
   },
   experiment: {

@@ -4,8 +4,6 @@ import type { text } from './text.js';
 export const zabDiscoveryLesson: typeof text.value = {
   figure: {
     rejected: (epoch, accepted) => `${epoch} < ${accepted}: 거절`,
-    needed: (epoch) => `에포크 ${epoch}에 필요한 ACK`,
-    promised: (epoch) => `에포크 ${josa(String(epoch), '을/를')} 수락한 정족수`,
     adopted: (name) => `더 최신인 ${name}의 히스토리 채택`,
     delayed: 'PROPOSAL 지연',
     notFollower: '팔로워 아님',

@@ -3,8 +3,6 @@ import { defineText } from '../../../ui/text/language.js';
 export const text = defineText('zabDiscoveryLesson', {
   figure: {
     rejected: (epoch: number, accepted: number) => `${epoch} < ${accepted}: reject`,
-    needed: (epoch: number) => `ACKs that epoch ${epoch} needs`,
-    promised: (epoch: number) => `Quorum that accepted epoch ${epoch}`,
     adopted: (name: string) => `${name}’s later history is used`,
     delayed: 'PROPOSAL delayed',
     notFollower: 'not a follower',

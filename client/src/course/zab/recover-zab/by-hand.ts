@@ -119,7 +119,7 @@ function decideProposal({ before, after, received }: Turn<State>, nameOf: NameOf
 export const discoveryByHand = defineRound({
   text: defineRoundText(prose, 'byHand'),
   effort: { taps: 31, waitSeconds: 3 },
-  ruleSwitch: { lesson: 'zab-discovery', step: 7 },
+  ruleSwitch: { lesson: 'zab-discovery', step: 6 },
   answer: 'promise',
   verdicts: { discovered: 'solved' },
   ...createRoundByHand({
