@@ -131,15 +131,15 @@ describe('a lesson in a room', () => {
 describe('the teacher', () => {
   it('advances only one step by double-clicking Next', async () => {
     const sim = createClass(5);
-    // This lesson reaches its conclusion without running the cluster.
+    // This lesson reaches its question without running the cluster.
     const quick = findLesson('best-effort') ?? expect.fail('no lesson');
-    const step = Object.keys(quick.lesson.steps).indexOf('conclusion');
+    const step = Object.keys(quick.lesson.steps).indexOf('predict');
     const { session } = await teachLesson(sim, quick, sim.host, { step });
     const firstClick = session.next();
     await sim.waitFor(new Promise<void>((resolve) => void sim.clock.after(200, resolve)));
-    expect(readLesson(sim, sim.host)).toMatchObject({ status: 'waiting', scene: { step: 'conclusion' } });
+    expect(readLesson(sim, sim.host)).toMatchObject({ status: 'waiting', scene: { step: 'predict' } });
     await sim.waitFor(Promise.all([firstClick, session.next()]));
-    expect(readLesson(sim, sim.host)?.scene?.step).toBe('conclusion');
+    expect(readLesson(sim, sim.host)?.scene?.step).toBe('predict');
   });
 
   it('repeats a step in a new run, and the class keeps its answers', async () => {
