@@ -34,7 +34,14 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   await expect(group.pageOf(leader).locator('.logs-picture')).toBeInViewport({ ratio: 1 });
   await expect(group.pageOf(leader).locator('.action-bar')).toBeInViewport({ ratio: 1 });
   await getSolution('crash-raft', 2)(group);
+  await context.addInitScript(() => {
+    new MutationObserver(() => {
+      if (document.querySelector('.lab-goal-bar')?.textContent.includes('Your turn'))
+        document.documentElement.setAttribute('data-was-asked', '');
+    }).observe(document, { childList: true, characterData: true, subtree: true });
+  });
   expect(await group.untilResult()).toBe('A new leader took over');
+  await expect(group.pageOf(leader).locator('html')).not.toHaveAttribute('data-was-asked');
   await expect(locateOwnRow(group.pageOf(leader))).toContainText('pizza');
   await group.pageOf(follower).getByRole('button', { name: 'Experiment' }).click();
   await group.submit(follower, 'pizza');

@@ -48,6 +48,11 @@ export class LabReader {
     return findGoal(this.lab, this.progress)?.byHand?.staging?.isDue(this.context) === true;
   }
 
+  /** Whether this page knows that the current goal has been reached. */
+  get isReached(): boolean {
+    return this.progress.reached !== undefined || (this.goal?.check?.(this.context) ?? false) !== false;
+  }
+
   listMoves(): readonly LabMove[] {
     return this.goal?.moves?.(this.context) ?? [];
   }

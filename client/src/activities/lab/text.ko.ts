@@ -39,6 +39,7 @@ export const labs: typeof labsText.value = {
   howToReturn: (address) =>
     `이 탭을 닫으면 내 노드가 다운됩니다. 이 브라우저에서 ${address} 주소를 열고 내 이름을 누르면 돌아옵니다.`,
   goal: '목표',
+  catchingUp: '그룹의 진행 상황을 불러오는 중…',
   yourTurn: '내 차례',
   restoreQuorum: (name) => `남은 노드가 [정족수](quorum)에 못 미칩니다. ${name} 노드를 재시작하세요.`,
   mayReturn: (names) => `${names} 님은 이제 돌아와도 됩니다.`,

@@ -40,6 +40,7 @@ export const labsText = defineText('labs', {
   howToReturn: (address: string) =>
     `Closing this tab crashes your node. To come back, open ${address} in this browser and press your name.`,
   goal: 'Goal',
+  catchingUp: 'Catching up with your group…',
   yourTurn: 'Your turn',
   restoreQuorum: (name: string) => `Too few nodes are left for a [quorum](quorum). Restart ${name}.`,
   mayReturn: (names: string) => `${names} can come back now.`,

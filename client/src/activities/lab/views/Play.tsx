@@ -70,7 +70,11 @@ export function Play({ view }: LabViewProps) {
   );
 }
 
-function chooseInstruction({ driver, progress, self, isAlone, markUp }: LabView, goalText: GoalText) {
+function chooseInstruction(view: LabView, goalText: GoalText) {
+  const { driver, shared, progress, self, isAlone, markUp } = view;
+  const catchingUp = { instruction: labsText.value.catchingUp, isOwnTurn: false };
+  // A reopened page starts with the progress that it had when it closed.
+  if (self !== null && shared.rank === null) return catchingUp;
   const node = driver.findNodeToRestart();
   if (node !== undefined)
     return {
@@ -79,6 +83,8 @@ function chooseInstruction({ driver, progress, self, isAlone, markUp }: LabView,
     };
   if (isAlone) return { instruction: goalText.solo ?? goalText.body, isOwnTurn: false };
   const turn = Object.entries(goalText.turns ?? {}).find(([fact]) => progress.facts[fact] === self)?.[1];
+  // This page may have the proof some seconds before another one records it.
+  if (turn !== undefined && driver.isReached) return catchingUp;
   return { instruction: turn ?? goalText.body, isOwnTurn: turn !== undefined };
 }
 

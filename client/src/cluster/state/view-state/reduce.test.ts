@@ -537,3 +537,11 @@ test('a page opened during a pause shows the correct remaining time on each time
     200, 200,
   ]);
 });
+
+test('a message that was held before a restart is not held, even if its event arrives after the restart', () => {
+  const held = event('a', { type: 'held', to: 'b', info, untilResume: false });
+  const restarted = event('a', { type: 'state', observation, timers: {} }, { incarnation: 2 });
+  const empty = emptyViewState(null);
+  expect(feed(empty, [held]).held.size).toBe(1);
+  expect(feed(feed(empty, [restarted]), [held]).held.size).toBe(0);
+});

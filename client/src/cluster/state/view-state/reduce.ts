@@ -188,7 +188,8 @@ class ViewStateDraft {
         this.#flights.sent(event, atMs, seenMs);
         return true;
       case 'held':
-        this.#flights.held(event, atMs, seenMs);
+        // A reopened page receives the events of its node's earlier incarnation after those of the current one.
+        if (event.incarnation >= this.#getIncarnation(event)) this.#flights.held(event, atMs, seenMs);
         return true;
       case 'arrived':
         if (event.incarnation >= this.#getIncarnation(event))
