@@ -49,6 +49,8 @@ export type LabProgress = {
   readonly reached?: { readonly verdict?: string };
   /** The incarnation of each player and spare at the end of the set-up, or 0 if it was unknown. */
   readonly incarnations?: readonly number[];
+  /** The requests that the set-up has submitted through the players' nodes. See `identifyRequest`. */
+  readonly scripted?: readonly string[];
   /** The silent nodes that have crashed according to the group. */
   readonly confirmedCrashes: readonly string[];
   /** The name of the current attempt's verdict, or null until it has one. */
@@ -58,6 +60,9 @@ export type LabProgress = {
   /** The solved rounds. In a group, these and the verdicts come from the members' records. */
   readonly solved?: readonly number[];
 };
+
+/** Maximum length of `LabProgress.scripted`. */
+export const maxScriptedRequests = 8;
 
 /** The fields of a `LabProgress` between attempts. */
 export const noAttempt = {

@@ -87,6 +87,8 @@ export type DisplayedRun<Node extends NodeKnowledge = NodeKnowledge> = {
   readonly tabOf: (node: NodeId) => NodeInfo | undefined;
   /** Returns whether the whole room knows that a node is Byzantine. */
   readonly isKnownByzantine: (node: NodeId) => boolean;
+  /** The requests that a lab has submitted, and not their authors' users. See `identifyRequest`. */
+  readonly scriptedRequests: readonly string[];
 };
 
 /** A list of values that users have written, such as the committed commands. */

@@ -59,6 +59,7 @@ export function getDisplayedRun(stores: Stores<'cluster' | 'viewStore' | 'roster
     name: (node) => markUpNodeName(roster.nameOf(node)),
     self: roster.self?.id ?? null,
     tabOf: (node) => roster.tab(node),
+    scriptedRequests: viewStore.scriptedRequests.value,
     isKnownByzantine: (node) =>
       cluster.byzantineNodes.value.some((each) => each.node === node && each.revealed),
   };

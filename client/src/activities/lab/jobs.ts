@@ -1,5 +1,6 @@
 import type { NodeId } from '@quorate/protocols/core';
-import type { LabProgress } from '../../api/labs.js';
+import { type LabProgress, maxScriptedRequests } from '../../api/labs.js';
+import { identifyRequest } from '../../cluster/state/narration/command-entry.js';
 import type { Stage } from '../stage/stage.js';
 import { listAvailableTabs } from '../stage/start.js';
 import type { Goal, GoalResult } from './lab.js';
@@ -130,7 +131,8 @@ export class LabJobs {
     const nodes = [...progress.players, ...spares];
     const facts = (await round.setUp?.(stage, nodes, progress.facts)) ?? {};
     const incarnations = nodes.map((node) => stage.findIncarnation(node) ?? 0);
-    return this.advance(stage, { ...progress, spares, incarnations, run: stage.status.run }, { facts });
+    const next = { ...progress, spares, incarnations, scripted: listRequests(stage), run: stage.status.run };
+    return this.advance(stage, next, { facts });
   }
 
   /** Stages a step by hand, with spares in place of the players that the group has gone on without. */
@@ -166,4 +168,11 @@ export class LabJobs {
     await stage.untilEach(spares, isAvailable);
     return spares;
   }
+}
+
+/** Returns the requests that have reached a log. At the end of a set-up, no player has been able to submit one. */
+function listRequests(stage: Stage): readonly string[] {
+  const entries = stage.events().flatMap((event) => (event.type === 'entryText' ? event.entries : []));
+  const requests = entries.map(([, , author, , request]) => identifyRequest({ author, request }));
+  return [...new Set(requests)].slice(0, maxScriptedRequests);
 }

@@ -88,7 +88,7 @@ export function listReady(progress: LabProgress, answers: readonly GroupAnswer[]
 
 function clearAttempt(
   { keptFacts = [] }: Lab,
-  { setback: _, reached: __, ...progress }: LabProgress,
+  { setback: _, reached: __, scripted: ___, ...progress }: LabProgress,
 ): LabProgress {
   const kept = Object.entries(progress.facts).filter(([name]) => keptFacts.includes(name));
   return { ...progress, ...noAttempt, facts: Object.fromEntries(kept) };

@@ -39,6 +39,7 @@ export const wording: typeof wordingText.value = {
 };
 
 export const timelineEvents: typeof eventText.value = {
+  lab: '실습 스크립트',
   submitted: (author, word) =>
     `${author === null ? '내가' : appendKoreanParticle(author, '이/가')} ${appendKoreanParticle(`“${word}”`, '을/를')} 보냈습니다.`,
   prepares: (node) => `1단계: ${appendKoreanParticle(node, '이/가')} Prepare를 보냅니다.`,

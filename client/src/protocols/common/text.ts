@@ -45,6 +45,8 @@ export const wordingText = defineText('wording', {
 
 /** Sentences for timeline events. Callers pass names and commands already marked up. */
 export const eventText = defineText('timelineEvents', {
+  /** The author of the commands in a lab's set-up. */
+  lab: 'The lab',
   /** `author` is null for the user. */
   submitted: (author: string | null, word: string) => `${author ?? 'You'} submitted “${word}”.`,
   prepares: (node: string) => `Phase 1: ${node} sends Prepare.`,

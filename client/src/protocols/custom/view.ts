@@ -5,7 +5,7 @@ import { withNote } from '../../cluster/state/narration/narration.js';
 import type { TraceRules } from '../../cluster/state/trace-rules.js';
 import { findLeader } from '../../room/observation/index.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
-import { describeSubmission } from '../common/log/describe.js';
+import { describeSubmission } from '../common/log/author.js';
 import { logText } from '../common/log/text.js';
 import { combineText } from '../protocol-text.js';
 import type {

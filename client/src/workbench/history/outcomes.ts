@@ -1,3 +1,5 @@
+import { describeCommit } from '../../protocols/common/log/author.js';
+import { getDisplayedRun } from '../run-protocol.js';
 import { untracked } from '@preact/signals';
 import { slowMotionTransitMs } from '@quorate/runtime';
 import type { CommandLogEntry } from '../../cluster/state/narration/command-entry.js';
@@ -148,12 +150,10 @@ export function describeTimelineEvent(stores: Source, event: TimelineEvent): str
       return text[isCrashListed ? 'restarted' : 'crashedAndRestarted'](name(event.node));
     }
     case 'committed': {
-      const { author, text: command } = event.entry;
+      const command = event.entry.text;
       if (event.count > 1) return text.commands(event.count);
       if (isCorrupted(stores, event.entry)) return text.disputed(quoteUserText(command));
-      return author === roster.self?.id
-        ? wording.ownCommitted(quoteUserText(command))
-        : wording.committed(name(author), quoteUserText(command));
+      return describeCommit(getDisplayedRun(stores), event.entry);
     }
     case 'overwritten':
       return wording.overwritten(name(event.node), quoteUserText(event.entry.text));

@@ -66,6 +66,8 @@ export class ViewStore {
   readonly faults: ReadonlySignal<readonly ActiveFault[]>;
   /** The status of each invariant, according to the trace so far. Null if the run has no invariants. */
   readonly safety: ReadonlySignal<SafetyReport | null>;
+  /** The requests that a lab has submitted through the students' nodes. See `identifyRequest`. */
+  readonly scriptedRequests = signal<readonly string[]>([]);
   readonly #now = signal(emptyViewState(null));
   readonly #cluster: Cluster;
   readonly #reducers: ReadonlySignal<TraceReducers | null>;

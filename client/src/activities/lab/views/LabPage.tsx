@@ -41,6 +41,13 @@ export function LabPage(source: LabSource) {
       stores.commands.writePath = undefined;
     };
   }, [stores, writePath]);
+  const { scripted = [] } = view.progress;
+  useLayoutEffect(() => {
+    stores.viewStore.scriptedRequests.value = scripted;
+    return () => {
+      stores.viewStore.scriptedRequests.value = [];
+    };
+  }, [stores, scripted.join()]);
   return (
     <div class="lab" data-round={round} data-phase={phase} data-goal={goal}>
       <LabBar view={view} group={source.group} />

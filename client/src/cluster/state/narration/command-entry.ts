@@ -32,6 +32,11 @@ export function isSameRequest(a: SubmittedCommand, b: SubmittedCommand): boolean
   return a.request === b.request && a.author === b.author;
 }
 
+/** Returns a string that identifies a request among those of all authors. */
+export function identifyRequest({ author, request }: Omit<SubmittedCommand, 'text'>): string {
+  return `${author} ${request}`;
+}
+
 const putPattern = /^put \/(\S*[^/\s]) (.+)$/s;
 
 /**

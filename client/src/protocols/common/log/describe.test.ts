@@ -27,6 +27,7 @@ function narrate(narration: Narration, protocol: keyof typeof protocolViews = 'r
       name: String,
       self: null,
       tabOf: () => undefined,
+      scriptedRequests: [],
       isKnownByzantine: () => false,
     },
     { sinceMs, returned: [], withholding: [], ownCommand: null },

@@ -1,3 +1,4 @@
+import { describeCommit, describeSubmission, isScripted } from './author.js';
 import type { NodeId } from '@quorate/protocols/core';
 import {
   type CommandLogEntry,
@@ -28,7 +29,7 @@ import type { ConsensusText } from '../../protocol-text.js';
 import type { Episode, NarratedRun, Progress } from '../../protocol-view.js';
 import { countSupporters, describeMissingQuorum, hasQuorum } from '../quorum.js';
 import type { Copies } from '../text.js';
-import { eventText, quorumText } from '../text.js';
+import { quorumText } from '../text.js';
 import type { CommandInVoting, HeadlineRules } from './headline-rules.js';
 import { logText } from './text.js';
 
@@ -228,10 +229,7 @@ function describeCommand<Step extends string>(
   return {
     stage: 'decided',
     ...(awaitedLeader !== undefined && { awaitedLeader }),
-    text:
-      entry.author === run.self
-        ? wording.ownCommitted(value)
-        : wording.committed(run.name(entry.author), value),
+    text: describeCommit(run, entry),
     why: joinSentences(
       explainDetour(run, entry),
       (awaitedLeader && explainNewLeader(context, awaitedLeader)) ??
@@ -272,20 +270,14 @@ function describePending<Step extends string>(
   return { ...wait, text: submission };
 }
 
-/** Says who has submitted a command. */
-export function describeSubmission(
-  run: NarratedRun,
-  { author, text }: { readonly author: string; readonly text: string },
-): string {
-  return eventText.value.submitted(author === run.self ? null : run.name(author), quoteUserText(text));
-}
-
 /** Names the command of another author that was committed together with this one. Returns null if there is none. */
-function explainOrder({ state, text, name }: NarratedRun, entry: CommandLogEntry): string | null {
+function explainOrder(run: NarratedRun, entry: CommandLogEntry): string | null {
+  const { state, text, name } = run;
   const before = state.narration.committed.get(entry.index - 1);
   if (
     before?.epoch !== entry.epoch ||
     before.author === entry.author ||
+    isScripted(run, before) ||
     entry.seenMs - before.seenMs > concurrentMs
   )
     return null;

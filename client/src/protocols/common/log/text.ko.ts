@@ -28,7 +28,7 @@ export const logFamily: typeof logFamilyText.value = {
     deduplicated: (me, d) =>
       `인덱스 ${formatEventField(d, 'index')}에 있는 ${me}의 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '은/는')} 중복이어서 다시 실행하지 않습니다.`,
     'note:submitted': (me, d) =>
-      `${subject(me)} ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '을/를')} 보냈습니다.`,
+      `${me} 노드의 클라이언트가 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '을/를')} 보냈습니다.`,
     'note:committed': (me, d, name) =>
       `${appendKoreanParticle(me, '이/가')} ${appendKoreanParticle(formatRangeFromFields(d, 'first', 'last', formatEntryRange), '을/를')} 커밋했습니다: 정족수만큼 복제되었습니다(${summarizeNames(getNodeNamesFromField(d, 'holders', name))}).`,
     'note:read-by-lease': (me, d, name) => {

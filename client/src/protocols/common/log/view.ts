@@ -1,9 +1,10 @@
+import { isScripted } from './author.js';
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { getStoreContents } from '../../../cluster/state/narration/current-state.js';
 import type { TraceRules } from '../../../cluster/state/trace-rules.js';
 import { combineText, type SharedText } from '../../protocol-text.js';
 import type { DisplayedRun, ProtocolView, StoredTable } from '../../protocol-view.js';
-import { labelsText } from '../text.js';
+import { eventText, labelsText } from '../text.js';
 import { describeLog, type LogText } from './describe.js';
 import type { HeadlineRules } from './headline-rules.js';
 import { logFamilyText } from './text.js';
@@ -38,17 +39,16 @@ export function createLogView<Step extends string>(options: LogViewOptions<Step>
   };
 }
 
-function listStored({ state: { narration }, text, nameOf }: DisplayedRun): readonly StoredTable[] {
+function listStored(run: DisplayedRun): readonly StoredTable[] {
+  const [{ text, nameOf }, { narration }] = [run, run.state];
   const paths = [...getStoreContents(narration)].sort(([a], [b]) => a.localeCompare(b));
   const commands = [...narration.committed.values()].sort((a, b) => a.index - b.index);
   return [
     { title: labelsText.value.paths, rows: paths.map(([key, value]) => ({ key, value })) },
     {
       title: text.wording.committedSoFar,
-      rows: commands.map(({ index, text: value, author }) => ({
-        key: `${index}`,
-        value,
-        note: nameOf(author),
+      rows: commands.map((command) => ({
+ key: `${command.index}`, value: command.text, note: isScripted(run, command) ? eventText.value.lab : nameOf(command.author),
       })),
     },
   ];

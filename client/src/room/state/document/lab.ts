@@ -1,3 +1,4 @@
+import { maxScriptedRequests } from '../../../api/labs.js';
 import { CounterSchema, maxVoters } from '@quorate/protocols/core';
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
@@ -31,6 +32,7 @@ export const LabProgressSchema = v.object({
   facts: FactsSchema,
   reached: v.exactOptional(v.object({ verdict: v.exactOptional(NameSchema) })),
   incarnations: v.exactOptional(readonlyListOf(CounterSchema, maxVoters)),
+  scripted: v.exactOptional(readonlyListOf(v.pipe(v.string(), v.maxLength(128)), maxScriptedRequests)),
   confirmedCrashes: NodesSchema,
   verdict: v.nullable(NameSchema),
   verdicts: readonlyListOf(v.nullable(NameSchema), maxRounds),

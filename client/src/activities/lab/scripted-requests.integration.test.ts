@@ -1,0 +1,49 @@
+import { expect, it } from 'vitest';
+import { playSoloRound } from '../../../testing/labs/solo-lab.js';
+import { getSolution } from '../../../testing/labs/solutions.js';
+import { submitValue } from '../../../testing/labs/virtual-players.js';
+import { labs } from '../../course/curriculum.js';
+import { describeCommit, describeSubmission } from '../../protocols/common/log/author.js';
+import { getProtocolView } from '../../protocols/registry.js';
+import type { LabDriver } from './driver.js';
+
+/** Returns the sentences about each request in the logs, as its author's page has them. */
+function narrate({ context, progress }: LabDriver): readonly string[] {
+  const text = getProtocolView('raft').text.value;
+  const entries = context.history.list('entryText').flatMap((event) => event.entries);
+  const sentences = entries.map(([, , author, , request]) => {
+    const run = { text, self: author, name: String, scriptedRequests: progress.scripted ?? [] };
+    const command = { author, request, text: 'pizza' };
+    return `${describeSubmission(run, command)} ${describeCommit(run, command)}`.replace(/\p{Cf}/gu, '');
+  });
+  return [...new Set(sentences)];
+}
+
+const byLab = 'The lab submitted “pizza”. The lab’s “pizza” is committed.';
+
+const rounds = Object.entries(labs).flatMap(([id, lab]) =>
+  lab.rounds.flatMap(({ setUp, listRules }, i) => (setUp && !listRules ? { id, lab, round: i + 1 } : [])),
+);
+
+it.each(rounds)('credits no player with the set-up of round $round of $id', async ({ id, lab, round }) => {
+  await playSoloRound(lab, { round }, async (group) => {
+    await group.until(() => group.progress.phase === 'play');
+    await group.sleep(1_000);
+    expect(narrate(group.driverOf()).filter((sentence) => sentence !== byLab)).toEqual([]);
+    await getSolution(id, round)(group);
+  });
+});
+
+it('credits a player who submits the same value at the same node as the set-up', async () => {
+  const lab = labs['crash-raft'];
+  const round = lab.rounds.findIndex(({ goals }) => 'elect' in goals) + 1;
+  await playSoloRound(lab, { round }, async (group) => {
+    const driver = group.driverOf();
+    await group.until(() => group.progress.phase === 'play');
+    expect(narrate(driver)).toEqual([byLab]);
+    submitValue(driver, String(group.progress.facts['leader']), 'pizza');
+    await group.until(() => narrate(driver).length > 1);
+    expect(narrate(driver)).toEqual([byLab, 'You submitted “pizza”. Your “pizza” is committed.']);
+    await getSolution('crash-raft', round)(group);
+  });
+});
