@@ -1,8 +1,11 @@
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it, onTestFinished } from 'vitest';
 import { labs } from '../../course/curriculum.js';
 import { breakPbft } from '../../course/pbft/break-pbft/lab.js';
+import { taskText as pbftText } from '../../course/pbft/break-pbft/task-text.js';
 import { taskText } from '../../course/raft/crash-raft/by-hand.js';
+import { reserveValueTones } from '../../figure/value-tone.js';
 import { setLanguage } from '../../ui/text/language.js';
+import { formatRequest } from '../../workbench/byzantine/manual/SlotTables.js';
 import { defineRoundText } from './prose.js';
 
 afterEach(() => setLanguage('en'));
@@ -36,3 +39,26 @@ it('follows the language, and adapts Korean particles to the facts', async () =>
   expect(explain()).toContain('Ada와 Jun이');
   expect(taskText.value.vote.sentence('Jun', 3)).toMatch(/Jun이 .*3/);
 });
+
+it.each([
+  { page: 'ko', presets: ['pizza', 'tea'], own: /pizza/, foreign: /피자|녹차|국밥|덮밥|김밥/ },
+  { page: 'ko', presets: ['cats', 'dogs'], own: /pizza/, foreign: /피자|녹차|국밥|덮밥|김밥/ },
+  { page: 'en', presets: ['피자', '녹차'], own: /피자/, foreign: /(?<!\{)\b(pizza|tea|soup|rice|kimbap)\b/i },
+] as const)(
+  'names every value as the buttons $presets do on a page in $page',
+  async ({ page, presets, own, foreign }) => {
+    await setLanguage(page);
+    reserveValueTones(() => presets);
+    onTestFinished(() => reserveValueTones(() => undefined));
+    const listStrings = (text: unknown): readonly string[] => {
+      if (typeof text === 'function') return listStrings(text({}));
+      return typeof text === 'string' ? [text] : Object.values(text ?? {}).flatMap(listStrings);
+    };
+    const rounds = Object.values(labs).flatMap((lab) =>
+      lab.rounds.map((each) => [each.text(), each.listRules?.()]),
+    );
+    const strings = listStrings([rounds, taskText.value, pbftText.value, formatRequest(0), formatRequest(1)]);
+    expect(strings.join()).toMatch(own);
+    expect(strings.filter((each) => foreign.test(each))).toEqual([]);
+  },
+);

@@ -2,6 +2,7 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import { assert } from '@quorate/protocols/core';
 import type { Prose } from '../../ui/text/language.js';
 import { defineProse } from '../../ui/text/prose.js';
+import { renameValues } from '../../ui/text/rename-values.js';
 import type { Facts } from '../lesson/lesson.js';
 import { fillTemplate } from '../lesson/step-text.js';
 import type { GoalText, RoundText } from './lab.js';
@@ -29,8 +30,9 @@ type TaskText<Outline> = Outline extends readonly []
 export function defineRoundText(prose: Prose, name: string): () => RoundText {
   const content = defineProse<{ readonly rounds: Table<RoundProse> }>(prose);
   const text = computed(() => {
-    const round = content.value.rounds[name];
-    assert(round !== undefined, `the lab does not list the round "${name}"`);
+    const written = content.value.rounds[name];
+    assert(written !== undefined, `the lab does not list the round "${name}"`);
+    const round = mapStrings(written, renameValues);
     return {
       ...round,
       goals: mapValues(round.goals, createFiller),
@@ -53,8 +55,9 @@ export function defineTaskText<const Outline extends TaskOutline>(
   const read = (group: TaskOutline, prefix: string): unknown =>
     mapValues(group, (entry, name) => {
       if (!Array.isArray(entry)) return read(entry as TaskOutline, `${prefix}${name}.`);
-      const template = content.value.tasks[prefix + name];
-      assert(template !== undefined, `the lab has no text "${prefix}${name}"`);
+      const written = content.value.tasks[prefix + name];
+      assert(written !== undefined, `the lab has no text "${prefix}${name}"`);
+      const template = renameValues(written);
       if (entry.length === 0) return template;
       return (...values: readonly (string | number)[]) =>
         fillTemplate(template, Object.fromEntries(values.map((value, i) => [entry[i], value])));
@@ -64,11 +67,17 @@ export function defineTaskText<const Outline extends TaskOutline>(
 
 /** Returns a function that fills in the placeholders of a string, or of every string in an object. */
 function createFiller<Text>(template: Text): (facts: Facts) => Text {
-  const fill = (text: unknown, values: Facts): unknown =>
-    typeof text === 'string'
-      ? fillTemplate(text, values)
-      : mapValues(text as Table<unknown>, (each) => fill(each, values));
-  return (facts) => fill(template, formatLists(facts)) as Text;
+  return (facts) => {
+    const values = formatLists(facts);
+    return mapStrings(template, (text) => fillTemplate(text, values));
+  };
+}
+
+/** Applies `map` to a string, or to every string in an object. */
+function mapStrings<Text>(text: Text, map: (each: string) => string): Text {
+  const mapped =
+    typeof text === 'string' ? map(text) : mapValues(text as Table<unknown>, (each) => mapStrings(each, map));
+  return mapped as Text;
 }
 
 /** Replaces each list with the values of `{name}`, `{name-and}` and `{name-count}`. */

@@ -3,6 +3,7 @@ import { playSoloRound } from '../../../testing/labs/solo-lab.js';
 import { getSolution } from '../../../testing/labs/solutions.js';
 import { submitValue } from '../../../testing/labs/virtual-players.js';
 import { labs } from '../../course/curriculum.js';
+import { crashRaft } from '../../course/raft/crash-raft/lab.js';
 import { describeCommit, describeSubmission } from '../../protocols/common/log/author.js';
 import { getProtocolView } from '../../protocols/registry.js';
 import type { LabDriver } from './driver.js';
@@ -35,7 +36,7 @@ it.each(rounds)('credits no player with the set-up of round $round of $id', asyn
 });
 
 it('credits a player who submits the same value at the same node as the set-up', async () => {
-  const lab = labs['crash-raft'];
+  const lab = crashRaft;
   const round = lab.rounds.findIndex(({ goals }) => 'elect' in goals) + 1;
   await playSoloRound(lab, { round }, async (group) => {
     const driver = group.driverOf();

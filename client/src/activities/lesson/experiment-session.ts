@@ -1,6 +1,7 @@
 import { batch, signal } from '@preact/signals';
 import type { NodeId } from '@quorate/protocols/core';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
+import { renameValues } from '../../ui/text/rename-values.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { createExampleNodes } from '../../workbench/setup/example-nodes.js';
 import type { Stores } from '../../workbench/stores/index.js';
@@ -111,7 +112,7 @@ export class ExperimentSession {
 
   formatValue(value: ExperimentValue): string {
     if (this.definition.control === 'rule') return playerText.value.rule[this.isUnsafe(value) ? 'off' : 'on'];
-    return this.text?.formatValue?.(value) ?? String(value);
+    return renameValues(this.text?.formatValue?.(value) ?? String(value));
   }
 
   /** Returns the value that a click on a voter chooses, if any. `position` is its index in `TracedRun.voters`. */

@@ -4,7 +4,7 @@ import { anyNodeWildcard, type ContestedSlot, manualPhases } from '@quorate/runt
 import type { Nodes } from '../../activities/stage/nodes.js';
 import type { Stage } from '../../activities/stage/stage.js';
 import { areConnected } from '../../activities/stage/start.js';
-import { manualText } from '../../workbench/byzantine/text.js';
+import { formatRequest } from '../../workbench/byzantine/manual/SlotTables.js';
 import { findQueuedDigest } from './queries.js';
 import { viewTimeout } from './set-up.js';
 
@@ -33,7 +33,7 @@ export async function startContestedSlot(
   await hold({ event: 'timeout', timer: 'status' });
   for (const kind of manualPhases) await hold({ event: 'send', kind });
 
-  const { requests } = manualText.value;
+  const requests = [formatRequest(0), formatRequest(1)] as const;
   const submit = (client: NodeId, value: string): Promise<string> => {
     const since = stage.status.traceCursor;
     stage.beginSubmit(client, value);

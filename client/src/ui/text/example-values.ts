@@ -28,20 +28,25 @@ const valuesByLanguage = new Map(
 /** The language of the example values in the room's lesson, or undefined if this page shows none. */
 export const lessonLanguage = signal<LanguageCode | undefined>(undefined);
 
-export const exampleLanguage = computed(() => lessonLanguage.value ?? language.value);
+/** Returns the words on the room's Submit buttons. */
+export const presetSource = signal<() => readonly string[] | undefined>(() => undefined);
+
+/** In a room, it follows the Submit buttons and not the page, so that a value has the same name on every screen. */
+export const exampleLanguage = computed((): LanguageCode => {
+  const presets = presetSource.value();
+  if (lessonLanguage.value !== undefined || presets === undefined)
+    return lessonLanguage.value ?? language.value;
+  const [code] = [...valuesByLanguage].find(([, { pizza }]) => presets.includes(pizza)) ?? [];
+  return code ?? (/[가-힣]/.test(presets.join()) ? 'ko' : 'en');
+});
 
 /** The commands and messages that lessons and labs submit. */
 export const exampleValues = computed(() => valuesByLanguage.get(exampleLanguage.value) ?? englishValues);
 
-/** Returns the words on the room's Submit buttons. */
-export const presetSource = signal<() => readonly string[] | undefined>(() => undefined);
-
-/** The commands that a lab submits for a whole group, in the language of its Submit buttons. */
-export const sharedValues = computed(
-  () =>
-    [...valuesByLanguage.values()].find(({ pizza }) => presetSource.value()?.includes(pizza)) ??
-    exampleValues.value,
-);
+/** Returns an example value in every language. */
+export function listTranslations(name: keyof ExampleValues): readonly string[] {
+  return [...valuesByLanguage.values()].map((values) => values[name]);
+}
 
 const namesByValue = new Map(
   [...valuesByLanguage.values()].flatMap((values) =>

@@ -118,7 +118,6 @@ export const behaviour: typeof behaviourText.value = {
 };
 
 export const manualPlay: typeof manualText.value = {
-  requests: { 0: '피자', 1: '녹차' },
   nothing: '없음',
   messageFrom: (phase, name) => `${name}의 ${phase}`,
   to: (name) => `${name}에게`,

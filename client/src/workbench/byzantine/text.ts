@@ -148,7 +148,6 @@ export const phaseNames: { readonly [Phase in ManualPhase]: string } = {
 
 /** Text for playing a Byzantine node by hand. */
 export const manualText = defineText('manualPlay', {
-  requests: { 0: 'pizza', 1: 'tea' },
   nothing: 'nothing',
   messageFrom: (phase: string, name: string) => `${phase} from ${name}`,
   to: (name: string) => `To ${name}`,

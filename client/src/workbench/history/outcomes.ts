@@ -1,5 +1,3 @@
-import { describeCommit } from '../../protocols/common/log/author.js';
-import { getDisplayedRun } from '../run-protocol.js';
 import { untracked } from '@preact/signals';
 import { slowMotionTransitMs } from '@quorate/runtime';
 import type { CommandLogEntry } from '../../cluster/state/narration/command-entry.js';
@@ -10,11 +8,12 @@ import { computeReplayRange, type EventPeriod } from '../../cluster/state/timeli
 import type { CutLinks, TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
 import type { ReplayRange } from '../../cluster/state/timeline/timeline-position.js';
 import { clusterToLocalTime, localToClusterTime } from '../../cluster/state/view-state/clock.js';
+import { describeCommit } from '../../protocols/common/log/author.js';
 import { eventText } from '../../protocols/common/text.js';
 import { listAgreementViolations } from '../../room/observation/index.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { joinSentences, markUpNodeName } from '../../ui/text/sentence.js';
-import { getQuorumConfig, getRunProtocolText } from '../run-protocol.js';
+import { getDisplayedRun, getQuorumConfig, getRunProtocolText } from '../run-protocol.js';
 import { isSpare, listMilestones, type Milestone, type Source } from './milestones.js';
 import { historyText } from './text.js';
 

@@ -18,7 +18,7 @@ import { takeNodes, without } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { areConnected } from '../../../activities/stage/start.js';
 import { getPaxosNodeState } from '../../../protocols/paxos/ballots.js';
-import { sharedValues } from '../../../ui/text/example-values.js';
+import { exampleValues } from '../../../ui/text/example-values.js';
 import prose from './en.md';
 import type { PaxosFacts } from './facts.js';
 import { text } from './text.js';
@@ -185,7 +185,7 @@ export const changeChosenValue = defineRound<PaxosFacts>({
   answer: 'never',
   needsQuorum: { without: 'first' },
   async setUp(stage, players) {
-    const { pizza } = sharedValues.value;
+    const { pizza } = exampleValues.value;
     const holders = players.slice(0, majority(players.length));
     const [first] = takeNodes(1, holders);
     await start(stage, players, 100);

@@ -11,7 +11,7 @@ import {
   offerMoves,
 } from '../../../activities/lab/round-parts.js';
 import { compareEvents } from '../../../activities/lab/run-history.js';
-import { sharedValues } from '../../../ui/text/example-values.js';
+import { exampleValues } from '../../../ui/text/example-values.js';
 import { electionTimer, path } from '../set-up.js';
 import prose from './en.md';
 import type { PaxosFacts } from './facts.js';
@@ -81,7 +81,7 @@ export const staleRead = defineRound<PaxosFacts>({
   needsQuorum: true,
   writePath: path,
   async setUp(stage, players) {
-    const { pizza } = sharedValues.value;
+    const { pizza } = exampleValues.value;
     await stage.setSpeed(2 * labSpeed);
     await stage.start({
       protocol: 'multi-paxos',

@@ -8,8 +8,8 @@ import { getValueTone } from '../../../figure/value-tone.js';
 import { Button } from '../../../ui/Button.js';
 import { useIsNarrow } from '../../../ui/hooks/media-queries.js';
 import { Tabs } from '../../../ui/Tabs.js';
+import { formatRequest } from '../../../workbench/byzantine/manual/SlotTables.js';
 import { requestIndexes } from '../../../workbench/byzantine/manual/slot-messages.js';
-import { manualText } from '../../../workbench/byzantine/text.js';
 import { useRoster, useStores } from '../../../workbench/stores/index.js';
 import { findPlayedRoles, type PlayerCount, roleFacts } from './roles.js';
 import { text } from './text.js';
@@ -27,7 +27,7 @@ function useReplicas(facts: RoundViewProps['facts'], count: PlayerCount) {
 export function QuorumPicker({ facts, self, onAnswer }: RoundViewProps) {
   const { replicas, nameOf } = useReplicas(facts, 2);
   const { figure } = text.value;
-  const { requests } = manualText.value;
+  const requests = [formatRequest(0), formatRequest(1)] as const;
   // A spectator cannot choose, and sees the smallest overlap.
   const [omitted, setOmitted] = useState({ 0: replicas[3], 1: replicas[self === null ? 2 : 3] });
   const both = without(replicas, omitted[0], omitted[1]);
@@ -99,7 +99,7 @@ export function QuorumComparison({ facts }: RoundViewProps) {
 function BestAttack({ facts, count }: Pick<RoundViewProps, 'facts'> & { readonly count: PlayerCount }) {
   const { replicas, nameOf, wasPlayed } = useReplicas(facts, count);
   const { figure } = text.value;
-  const { requests } = manualText.value;
+  const requests = [formatRequest(0), formatRequest(1)] as const;
   // The figure follows the group's own attack if that split the correct replicas.
   const split = count === 1 && facts[roleFacts.loneTeaVotes] === 2 ? 2 : 3;
   const describe = (request: string, tone: number, correct: readonly string[]) => {

@@ -12,7 +12,7 @@ import {
   offerMoves,
 } from '../../../activities/lab/round-parts.js';
 import type { NamedFacts } from '../../../activities/lesson/lesson.js';
-import { sharedValues } from '../../../ui/text/example-values.js';
+import { exampleValues } from '../../../ui/text/example-values.js';
 import { getTerm, startElection } from '../elections.js';
 import { electRival, startWithUnsentEntry } from '../figure-8/lesson.js';
 import prose from './en.md';
@@ -66,7 +66,7 @@ export const figure8 = defineRound<Figure8Facts>({
   answer: 'depends',
   isOptional: true,
   async setUp(stage, players) {
-    const { pizza, tea } = sharedValues.value;
+    const { pizza, tea } = exampleValues.value;
     stage.formerVoters = players;
     const nodes = await startWithUnsentEntry(stage);
     const [first, voter, rival] = nodes;

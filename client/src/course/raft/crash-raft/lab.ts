@@ -13,7 +13,7 @@ import {
 import { compareEvents } from '../../../activities/lab/run-history.js';
 import type { NamedFacts } from '../../../activities/lesson/lesson.js';
 import type { Stage } from '../../../activities/stage/stage.js';
-import { sharedValues } from '../../../ui/text/example-values.js';
+import { exampleValues } from '../../../ui/text/example-values.js';
 import { defineProse } from '../../../ui/text/prose.js';
 import { startWithLeader, untilCommonLeader } from '../lab-set-up.js';
 import { electionTimeout } from '../set-up.js';
@@ -39,7 +39,7 @@ async function setUp(stage: Stage, players: readonly NodeId[]) {
 /** Also commits a first command, and keeps the leader in place until the breakpoints are cleared. */
 async function setUpWithCommand(stage: Stage, players: readonly NodeId[]) {
   const facts = await setUp(stage, players);
-  const { pizza } = sharedValues.value;
+  const { pizza } = exampleValues.value;
   await stage.hold(electionTimeout);
   stage.beginSubmit(facts.leader, pizza);
   await stage.until(() => haveAllDecided(stage, pizza));

@@ -16,7 +16,7 @@ import {
 import type { NamedFacts } from '../../../activities/lesson/lesson.js';
 import { without } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
-import { sharedValues } from '../../../ui/text/example-values.js';
+import { exampleValues } from '../../../ui/text/example-values.js';
 import { defineProse } from '../../../ui/text/prose.js';
 import { createExamplePutCommand, electionSpeed, getEpoch, propose, untilEstablished } from '../set-up.js';
 import { discoveryByHand } from './by-hand.js';
@@ -99,7 +99,7 @@ export const writeToTree = defineRound<ZabFacts>({
 
 /** Makes the leader store a proposal whose copies wait. It cannot be committed until the breakpoints are cleared. */
 async function setUpProposal(stage: Stage, players: readonly NodeId[]) {
-  const { pizza } = sharedValues.value;
+  const { pizza } = exampleValues.value;
   // A client's retry would propose the write again.
   const oldLeader = await start(stage, players, 5_000);
   const followers = without(players, oldLeader);

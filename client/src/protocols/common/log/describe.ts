@@ -1,4 +1,3 @@
-import { describeCommit, describeSubmission, isScripted } from './author.js';
 import type { NodeId } from '@quorate/protocols/core';
 import {
   type CommandLogEntry,
@@ -30,6 +29,7 @@ import type { Episode, NarratedRun, Progress } from '../../protocol-view.js';
 import { countSupporters, describeMissingQuorum, hasQuorum } from '../quorum.js';
 import type { Copies } from '../text.js';
 import { quorumText } from '../text.js';
+import { describeCommit, describeSubmission, isScripted } from './author.js';
 import type { CommandInVoting, HeadlineRules } from './headline-rules.js';
 import { logText } from './text.js';
 

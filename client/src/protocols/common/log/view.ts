@@ -1,10 +1,10 @@
-import { isScripted } from './author.js';
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { getStoreContents } from '../../../cluster/state/narration/current-state.js';
 import type { TraceRules } from '../../../cluster/state/trace-rules.js';
 import { combineText, type SharedText } from '../../protocol-text.js';
 import type { DisplayedRun, ProtocolView, StoredTable } from '../../protocol-view.js';
 import { eventText, labelsText } from '../text.js';
+import { isScripted } from './author.js';
 import { describeLog, type LogText } from './describe.js';
 import type { HeadlineRules } from './headline-rules.js';
 import { logFamilyText } from './text.js';
@@ -48,7 +48,9 @@ function listStored(run: DisplayedRun): readonly StoredTable[] {
     {
       title: text.wording.committedSoFar,
       rows: commands.map((command) => ({
- key: `${command.index}`, value: command.text, note: isScripted(run, command) ? eventText.value.lab : nameOf(command.author),
+        key: `${command.index}`,
+        value: command.text,
+        note: isScripted(run, command) ? eventText.value.lab : nameOf(command.author),
       })),
     },
   ];

@@ -1,8 +1,8 @@
-import { maxScriptedRequests } from '../../../api/labs.js';
 import { CounterSchema, maxVoters } from '@quorate/protocols/core';
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import type { LabProgress } from '../../../api/labs.js';
+import { maxScriptedRequests } from '../../../api/labs.js';
 import { listOf, NameSchema, NodesSchema, oneUpTo, ReadonlyNodesSchema, readonlyListOf } from './bounded.js';
 import { FactsSchema } from './lesson.js';
 

@@ -3,6 +3,7 @@ import { type ManualPhase, manualPhases } from '@quorate/runtime/faults';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { usePeriodicRerender } from '../../../ui/hooks/timers.js';
+import { exampleValues } from '../../../ui/text/example-values.js';
 import { getValueColour, getValueFill } from '../../../ui/theme.js';
 import { useCluster, useRoster } from '../../stores/index.js';
 import { manualText, phaseNames } from '../text.js';
@@ -12,7 +13,7 @@ import './manual.css';
 const refreshIntervalMs = 500;
 
 export function formatRequest(request: RequestIndex | null): string {
-  return request === null ? manualText.value.nothing : manualText.value.requests[request];
+  return request === null ? manualText.value.nothing : exampleValues.value[request === 0 ? 'pizza' : 'tea'];
 }
 
 /** Returns the trace of the displayed run, and re-renders the component as it grows. */
