@@ -146,7 +146,7 @@ test('the sentence about a Byzantine replica fits in both languages, even with l
   await expect(getHeadline(page)).toContainText(/^You (stay silent|lie)/);
   await submit('김치 볶음밥');
   const box = page.locator('.headline-text');
-  for (const words of ['You sent a vote for', '표를 보냈습니다']) {
+  for (const words of ['You sent a vote for', '찬성한다고 알렸습니다']) {
     await expect(box).toContainText(words);
     for (const [width, height, expected] of [
       [360, 640, 81],

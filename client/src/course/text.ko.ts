@@ -47,11 +47,11 @@ export const broadcastFigure: typeof broadcastFigureText.value = {
 export const paxosFigure: typeof paxosFigureText.value = {
   wants: (value) => `원하는 값: ${value}`,
   chosen: (value) => `${value} 선택됨`,
-  promised: (ballot) => `${ballot}번 약속`,
-  accepted: (ballot, value) => `${ballot}번 ${value} 수락`,
-  acceptedNumber: (ballot) => `${ballot}번 수락`,
+  promised: (ballot) => `약속: ${ballot}`,
+  accepted: (ballot, value) => `수락: ${ballot}, ${value}`,
+  acceptedNumber: (ballot) => `수락: ${ballot}`,
   refusesLower: '작은 번호는 거절',
-  noHigherPromise: '더 큰 약속 없음',
+  noHigherPromise: '큰 번호 약속 없음',
   noPromise: '약속한 적 없음',
   adopts: (value, ballots) => `${value} 채택: ${ballots.join(' > ')}`,
   backsOff: '재시도 전 대기',
@@ -78,7 +78,7 @@ export const raftFigure: typeof raftFigureText.value = {
     formerLeader: (term) => `임기 ${term}의 리더였음`,
   },
   role: (role, term) => `${roles.get(role) ?? role}, 임기 ${term}`,
-  lastEntry: (index, term) => `마지막: ${index}번, t${term}`,
+  lastEntry: (index, term) => `마지막: #${index}, t${term}`,
   hadApplied: (command) => `${command} 이미 적용함`,
   granted: '찬성',
   alreadyVoted: '거절: 이미 투표함',
@@ -88,7 +88,7 @@ export const raftFigure: typeof raftFigureText.value = {
 
 export const zabFigure: typeof zabFigureText.value = {
   epoch: (epoch) => `에포크 ${epoch}`,
-  accepted: (epoch) => `${epoch} 수락`,
+  accepted: (epoch) => `수락: ${epoch}`,
   elected: '선출됨',
   isolated: '고립됨',
 };

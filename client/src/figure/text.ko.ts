@@ -1,5 +1,7 @@
 import type { figureText } from './text.js';
 
+const votes = '득표';
+
 export const figure: typeof figureText.value = {
   failed: '노드가 보고한 내용으로는 그림을 그릴 수 없습니다.',
   client: '클라이언트',
@@ -12,7 +14,7 @@ export const figure: typeof figureText.value = {
   healed: '파티션 복구됨',
   partition: '파티션',
   counted: {
-    votes: () => '득표',
+    votes: () => votes,
     copies: () => '복제',
     promises: () => '약속',
     accepts: () => '수락',
@@ -20,12 +22,14 @@ export const figure: typeof figureText.value = {
     prepares: () => 'PREPARE',
     commits: () => 'COMMIT',
   },
-  tally: (count, needed, noun) => (count > needed ? `${noun} ${count}` : `${noun} ${count}/${needed}`),
+  // A count needs its unit, because `약속 3` would also read as a ballot and `PREPARE 4` as a sequence number.
+  tally: (count, needed, noun) =>
+    count > needed ? `${noun} ${count}${noun === votes ? '표' : '개'}` : `${noun} ${count}/${needed}`,
   fraction: (count, needed, noun) => `${noun} ${count}/${needed}`,
   index: '인덱스',
   knownCommitted: '채운 칸: 커밋 확인됨',
   wasKnownCommitted: '채운 칸: 커밋이 확인된 엔트리',
-  overwrittenEntry: (entry) => `덮어쓴 엔트리 ${entry}`,
+  overwrittenEntry: (entry) => `${entry} 덮어쓰임`,
   skipped: '건너뜀',
   omitted: '⋯ 이전 이벤트 생략 ⋯',
   now: '현재',
@@ -34,8 +38,8 @@ export const figure: typeof figureText.value = {
     first: (count) => `첫 사본 ${count}개`,
     duplicate: (count) => `중복 ${count}개(버림)`,
     waiting: (count) => `아직 못 받은 노드 ${count}개`,
-    missed: (count) => `사본이 하나도 닿지 않은 노드 ${count}개`,
-    repaired: (count, total) => `안티엔트로피로 ${total}개 중 ${count}개 복구`,
+    missed: (count) => `끝내 못 받은 노드 ${count}개`,
+    repaired: (count, total) => `안티 엔트로피로 ${total}개 중 ${count}개 복구`,
   },
   internalEntries: { 'no-op': 'no-op', configuration: '구성', corrupt: '손상' },
   notSentYet: '(보내기 전)',

@@ -31,7 +31,7 @@ describe('protocol texts', () => {
       'Ada requested a view change to view 2: the previous primary sent an invalid NEW-VIEW.',
     );
     expect(pbftKo.events['note:view-change']('Ada', data, (id) => id)).toContain(
-      '뷰 2로 뷰 변경을 요청했습니다: 이전 프라이머리가',
+      '뷰 2로 바꾸자고 요청했습니다: 이전 프라이머리가',
     );
   });
 

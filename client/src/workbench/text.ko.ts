@@ -26,11 +26,11 @@ import type {
 export const offline: typeof offlineText.value = {
   translated: '브라우저 번역 때문에 화면이 갱신되지 않습니다. 번역을 끄고 이 탭을 새로고침하세요.',
   youVoted:
-    '이름이 같은 투표 노드가 오프라인입니다. 본인이라면 이 브라우저가 노드를 저장하지 않은 것입니다(시크릿 창 등). 호스트가 투표권을 돌려줄 수 있습니다.',
+    '나와 이름이 같은 투표 노드가 오프라인입니다. 내 노드였다면 시크릿 창 같은 이유로 브라우저에 저장되지 않은 것입니다. 호스트가 투표권을 돌려줄 수 있습니다.',
   host: (name) =>
     `호스트 ${appendKoreanParticle(name, '이/가')} 오프라인입니다. 돌아올 때까지 실행을 시작하거나 종료할 수 없습니다.`,
   youHosted:
-    '이름이 같은 호스트가 오프라인입니다. 본인이라면 이 브라우저가 호스트 키를 저장하지 않은 것입니다(시크릿 창 등).',
+    '나와 이름이 같은 호스트가 오프라인입니다. 내가 호스트였다면 시크릿 창 같은 이유로 호스트 키가 브라우저에 저장되지 않은 것입니다.',
   coHosts: (who) => `${appendKoreanParticle(summarizeNames(who), '이/가')} 호스트를 대신할 수 있습니다.`,
 };
 
@@ -57,7 +57,7 @@ export const byzantineState: typeof byzantineStateText.value = {
     colluding: {
       name: '공모',
       label: '공모 중',
-      text: '함께 공모(collusion)할 노드를 기다립니다. 그중 하나가 프라이머리가 될 때까지 투표하지 않다가 합의를 깹니다.',
+      text: '공모(collusion)할 노드가 충분히 모이면 투표를 멈춥니다. 그중 하나가 프라이머리가 되면 일치성을 깹니다.',
     },
     manual: { name: '직접 조종', label: '비잔틴', text: '사람이 메시지를 하나씩 고릅니다.' },
   },
@@ -108,7 +108,8 @@ export const runControls: typeof runControlsText.value = {
   leaveTitle: '방에서 완전히 나갑니다. 탭만 닫으면 노드가 다운된 것으로 처리됩니다.',
   clearFaults: '모두 복구',
   clearFaultsTitle: '네트워크를 복구하고, 모든 장애를 해제하고, 다운된 노드를 재시작한 뒤 재개합니다',
-  offlineHint: (names) => `오프라인: ${names}. 휴대폰 잠금을 풀거나, 링크나 같은 이름으로 탭을 다시 여세요.`,
+  offlineHint: (names) =>
+    `오프라인: ${names}. 휴대폰 잠금을 풀거나 탭을 다시 여세요. 원래 링크나 같은 이름으로 들어오면 됩니다.`,
 };
 
 export const submit: typeof submitText.value = {
@@ -128,7 +129,7 @@ export const command: typeof commandText.value = {
   valueOrCommand: '값 또는 명령',
   send: '보내기',
   helpLong:
-    'put /class/a 42 · get /class/a · cas /class/a 42 43 · delete /class/a · list /class · 그 밖의 입력: 로그 순서대로 원자적 브로드캐스트',
+    'put /class/a 42 · get /class/a · cas /class/a 42 43 · delete /class/a · list /class · 그 밖의 입력은 모든 노드에 로그 순서대로 전달됩니다(원자적 브로드캐스트)',
   problems: {
     empty: '단어나 명령을 입력하세요. 예: put /class/a 42',
     path: '/class/a 같은 경로를 입력하세요.',
@@ -184,7 +185,7 @@ export const picture: typeof pictureText.value = {
   asTable: '표로 보는 클러스터',
   columns: ['노드', '상태', '로그'],
   uncommitted: (entry) => `${entry} (커밋 전)`,
-  overwritten: (entry) => `${entry} (덮어씀)`,
+  overwritten: (entry) => `${entry} (덮어쓰임)`,
   conflicting: (entry) => `${entry} (충돌)`,
   client: '클라이언트',
   spare: '예비 노드',
@@ -209,7 +210,7 @@ export const step: typeof stepText.value = {
   delay: (by) => `${by} 지연`,
   lose: '유실시키기',
   fire: '지금 만료',
-  fireTitle: (timer) => `${timer} 지금 발생시키기`,
+  fireTitle: (timer) => `${timer} 지금 만료시키기`,
 };
 
 export const figureExport: typeof figureExportText.value = {
@@ -229,5 +230,5 @@ export const figureExport: typeof figureExportText.value = {
 export const raftExtensions: typeof raftExtensionsText.value = {
   label: '사전 투표(PreVote)와 CheckQuorum',
   explanation:
-    '노드는 선출될 수 있을 때만 임기를 올리고(PreVote), 정족수와 통신하지 못하는 리더는 스스로 물러납니다(CheckQuorum).',
+    '노드는 선출될 수 있을 때만 임기를 올리고(PreVote), 리더는 응답하는 노드가 정족수보다 적으면 스스로 물러납니다(CheckQuorum).',
 };

@@ -16,8 +16,8 @@ export const quiz: typeof quizText.value = {
   again: '다시 풀기',
   values: {
     tea: '녹차',
-    rice: '밥',
-    soup: '수프',
+    rice: '덮밥',
+    soup: '국밥',
     pizza: '피자',
     cake: '케이크',
     bread: '식빵',

@@ -10,7 +10,7 @@ export const home: typeof homeText.value = {
   joinButton: '들어가기',
   watchButton: '관람만 하기',
   rejoinTitle: '다시 들어가기',
-  rejoinText: '이 브라우저에 디스크와 함께 저장된 노드입니다.',
+  rejoinText: '이 브라우저에 저장된 노드입니다. 디스크도 남아 있습니다.',
   rejoinButton: (name, room) => `${room}의 ${name}`,
   needName: '먼저 이름을 입력하세요.',
   about: 'Quorate 알아보기',
@@ -21,7 +21,7 @@ export const joining: typeof joiningText.value = {
   leave: '취소',
   joined: '방에 들어왔습니다.',
   slow: '평소보다 오래 걸려 계속 기다리는 중입니다… 변화가 없으면 다른 탭을 닫고 새로고침하세요.',
-  lostHostKey: '내가 호스트라면 이 브라우저에 호스트 키가 없는 것입니다.',
+  lostHostKey: '내가 연 방이라면, 호스트 키가 이 브라우저에 저장되지 않은 것입니다.',
   obstacles: {
     unreachable: {
       title: '들어가는 중',

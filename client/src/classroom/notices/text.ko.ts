@@ -13,7 +13,7 @@ export const authFailures: typeof authFailuresText.value = {
   server: '시그널링 서버',
   forwarder: '다른 탭',
   kinds: {
-    'identity-mismatch': (who) => `상대가 ${appendKoreanParticle(who, '을/를')} 자처했지만 키가 다릅니다.`,
+    'identity-mismatch': (who) => `상대가 ${who}의 이름을 댔지만 키가 다릅니다.`,
     'proof-invalid': (who) => `상대는 자신이 ${who}임을 증명하지 못했습니다.`,
     'proof-replayed': (who) => `상대가 다른 연결에 쓰인 ${who}의 신원 증명을 재사용했습니다.`,
     'fingerprint-swapped': (who) =>
@@ -39,7 +39,7 @@ export const rejectedUpdates: typeof rejectedUpdatesText.value = {
     'other-host': (who) => `${appendKoreanParticle(who, '이/가')} 다른 호스트의 방 정보를 보냈습니다.`,
     older: (who) => `${appendKoreanParticle(who, '이/가')} 방의 예전 상태를 다시 보냈습니다.`,
   },
-  lostChange: '다른 사람들이 이미 더 진행한 상태여서, 이 탭에서 바꾼 내용이 취소되었습니다.',
+  lostChange: '그사이 다른 사람들이 먼저 진행해서, 이 탭에서 바꾼 내용이 취소되었습니다.',
   times: (n) => `${formatNumber(n)}회`,
 };
 
@@ -55,5 +55,5 @@ export const quota: typeof quotaText.value = {
   reported: (who, what) => `${who}의 탭이 ${what} 할당량을 초과했다는 보고가 있습니다.`,
   contained: '해당 탭만 제한되므로 수업은 그대로 진행할 수 있습니다.',
   sources: (who) =>
-    `보고 출처: ${summarizeNames(who)}. 변조된 탭이 꾸며 낸 것일 수도 있으니, 내보내기 전에 본인에게 확인하세요.`,
+    `${summarizeNames(who)}의 보고입니다. 변조된 탭이 꾸며 낸 것일 수도 있으니, 내보내기 전에 본인에게 확인하세요.`,
 };

@@ -16,7 +16,7 @@ export const polls: typeof pollsText.value = {
   discussNow: '옆 사람을 설득해 보세요. 답은 아직 바꿀 수 있습니다.',
   convince: '옆 사람을 설득해 보세요.',
   discuss: '토론하기',
-  discussTitle: '첫 응답을 기록해 두고, 답을 바꿀 수 있게 합니다.',
+  discussTitle: '첫 응답을 기록해 둡니다. 학생들은 토론하면서 답을 바꿀 수 있습니다.',
   close: '마감하고 공개',
   done: '마치기',
   discardPoll: '설문 폐기…',

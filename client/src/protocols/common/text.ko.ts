@@ -21,12 +21,12 @@ export const wording: typeof wordingText.value = {
     words === 0 ? '' : `커밋된 명령 ${formatNumber(words)}개는 디스크에 남아 있습니다.`,
   notCommittedWhy: (copies, needed) =>
     copies.count < needed
-      ? `${holders(copies)} 저장했습니다. 커밋하려면 정족수인 ${needed}개가 필요합니다.`
-      : `${holders(copies)} 저장했지만, 리더가 아직 정족수를 확인하지 못했습니다.`,
+      ? `${holders(copies)} 저장했습니다. ${needed}개(정족수)가 저장해야 커밋됩니다.`
+      : `${holders(copies)} 저장했지만, 리더는 정족수가 찬 것을 아직 모릅니다.`,
   committed: (author, word) => `${author}의 ${appendKoreanParticle(`“${word}”`, '이/가')} 커밋되었습니다.`,
   committedWhy: (copies, needed) =>
-    `${holders(copies)} 저장했습니다. 정족수 ${needed}개를 채웠으므로 사라지지 않습니다.`,
-  committedOnRetry: '이전 리더가 커밋하지 못해 새 리더에게 다시 보냈습니다.',
+    `${holders(copies)} 저장했습니다. 정족수(${needed}개)를 채워 이제 사라지지 않습니다.`,
+  committedOnRetry: '이전 리더가 커밋하지 못한 명령이라 새 리더에게 다시 보냈습니다.',
   overwritten: (node, word) =>
     `${node}의 로그에서 ${appendKoreanParticle(`“${word}”`, '이/가')} 덮어쓰였습니다.`,
   overwrittenWhy: '커밋되지 않은 엔트리여서 새 리더가 덮어썼습니다.',
@@ -50,25 +50,23 @@ export const timelineEvents: typeof eventText.value = {
   chosen: (by, value) => `${by}의 ${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다.`,
 };
 
-const waits = (command: string): string => `${appendKoreanParticle(`“${command}”`, '이/가')} 대기합니다.`;
+const waits = (command: string): string => `${appendKoreanParticle(`“${command}”`, '이/가')} 대기 중입니다.`;
 const rule = (needed: number, of: number): string =>
-  `결정하려면 정족수(quorum)인 ${of}개 중 ${needed}개가 필요합니다.`;
+  `노드 ${of}개 중 ${needed}개(정족수)가 있어야 결정할 수 있습니다.`;
 
 export const quorum: typeof quorumText.value = {
   enough: (count, of, needed) =>
-    `정족수(quorum)는 ${of}개 중 ${needed}개이고, ${count}개가 참여합니다.${count === needed ? ' 여유가 없습니다.' : ''}`,
-  tooMany: (command) => `장애가 너무 많아 ${command === null ? '정족수 미달입니다.' : waits(command)}`,
+    `노드 ${of}개 중 ${count}개가 참여 중이고, 정족수(quorum)는 ${needed}개입니다.${count === needed ? ' 하나만 더 빠져도 멈춥니다.' : ''}`,
+  tooMany: (command) => `장애가 너무 많아 ${command === null ? '정족수가 모자랍니다.' : waits(command)}`,
   tooManyWhy: (needed, of, names) =>
-    `${rule(needed, of)} ${summarizeNames(names)} 없이는 ${of - names.length}개만 남습니다.`,
+    `${rule(needed, of)} ${appendKoreanParticle(summarizeNames(names), '을/를')} 빼면 ${of === names.length ? '남는 노드가 없습니다' : `${of - names.length}개뿐입니다`}.`,
   noSide: (command) =>
-    command === null ? '어느 쪽도 정족수가 안 됩니다.' : `정족수 미달로 ${waits(command)}`,
+    command === null ? '어느 쪽도 정족수를 못 채웁니다.' : `정족수가 모자라 ${waits(command)}`,
   noSideWhy: (needed, of, most) => `${rule(needed, of)} 가장 큰 쪽도 ${most}개뿐입니다.`,
-  sparseWhy: (needed) =>
-    `도착하는 표가 너무 적습니다. 레플리카 ${needed}개가 저마다 ${needed}표를 모아야 합니다.`,
-  unreachable: (node) =>
-    `${node === null ? '' : `${appendKoreanParticle(node, '은/는')} `}정족수에 닿지 못합니다.`,
+  sparseWhy: (needed) => `레플리카 ${needed}개가 각자 ${needed}표씩 모아야 하는데, 도착하는 표가 모자랍니다.`,
+  unreachable: (node) => `${node ?? '내 노드'} 쪽은 정족수가 모자랍니다.`,
   unreachableWhy: (needed, of, reached) => `${rule(needed, of)} 이쪽은 ${reached}개뿐입니다.`,
-  aloneWhy: '다른 기기가 잠겼거나 이 기기가 오프라인입니다. 응답이 없는 것만으로는 알 수 없습니다.',
+  aloneWhy: '다른 기기가 잠겼거나 이 기기가 오프라인입니다. 응답이 없으니 어느 쪽인지는 모릅니다.',
 };
 
 export const invariants: typeof invariantsText.value = {
@@ -76,7 +74,7 @@ export const invariants: typeof invariantsText.value = {
     name: '적용 인덱스 단조 증가',
     description: '노드가 동작하는 동안 적용 인덱스는 줄어들지 않습니다.',
   },
-  agreement: { name: '일치성', description: '두 노드가 같은 위치에서 서로 다른 명령을 실행하지 않습니다.' },
+  agreement: { name: '일치성', description: '로그의 같은 위치에서는 어느 노드든 같은 명령을 실행합니다.' },
   'no-duplication': { name: '중복 없음', description: '노드는 같은 메시지를 두 번 전달하지 않습니다.' },
   'at-most-once': {
     name: '최대 한 번 실행',
@@ -105,7 +103,7 @@ export const figureLabels: typeof labelsText.value = {
   headings: {
     index: '인덱스',
     slot: '슬롯',
-    sequence: '번호',
+    sequence: '순번',
     order: '순서',
     delivered: '전달 순서',
     outputs: '출력',

@@ -11,7 +11,7 @@ export const custom: typeof customText.value = {
   running: (up, all) => `노드 ${all}개 중 ${up}개가 실행 중입니다.`,
   causes: {
     'output-safety': '관련된 노드의 잘못이 아닐 수도 있습니다',
-    'node-rules': '스스로 규칙을 어긴 노드만 결함 노드로 판정합니다',
+    'node-rules': '직접 규칙을 어긴 노드만 잘못한 것으로 봅니다',
   },
   invariants: {
     'output-safety': { name: '출력 안전성', description: '노드들의 출력이 서로 충돌하지 않습니다.' },
@@ -28,6 +28,6 @@ export const custom: typeof customText.value = {
       `${appendKoreanParticle(me, '이/가')} 규칙을 어겼습니다: ${formatEventField(d, 'title.ko')}`,
     'note:program-failed': (me, d) => `${me}의 실행이 중단되었습니다: ${formatEventField(d, 'title.ko')}`,
     'note:peer-flooding': (me, d, name) =>
-      `${appendKoreanParticle(me, '이/가')} 처리량 한도를 넘은 ${getNodeNameFromField(d, 'from', name)}의 메시지를 버리고 있습니다. 끝없이 서로를 유발하는 메시지가 있는지 확인하세요.`,
+      `${appendKoreanParticle(me, '이/가')} 처리량 한도를 넘은 ${getNodeNameFromField(d, 'from', name)}의 메시지를 버리고 있습니다. 메시지를 끝없이 주고받는 코드가 없는지 확인하세요.`,
   },
 };

@@ -16,10 +16,10 @@ const neighbourDown: { readonly [why: string]: string } = {
 
 export const gossip: typeof gossipText.value = {
   name: '가십',
-  description: '스스로 복구되는 스패닝 트리로 퍼뜨립니다(Plumtree)',
-  survives: '노드마다 적은 메시지로 다운을 견딥니다',
+  description: '스스로 복구되는 신장 트리로 퍼뜨립니다(Plumtree)',
+  survives: '메시지를 적게 보내고도 다운을 견딥니다',
   spreadsWhy: (by) =>
-    `${appendKoreanParticle(by, '이/가')} 몇몇 이웃에 보내면 이웃이 중계합니다. 나머지는 타임아웃 뒤에 요청합니다.`,
+    `${appendKoreanParticle(by, '이/가')} 몇몇 이웃에 보내면 이웃이 중계합니다. 제때 못 받은 노드는 직접 요청합니다.`,
   senderCrashedWhy: '가십(gossip)에서는 받은 노드마다 자기 이웃에 메시지를 중계하거나 ID를 알립니다.',
   partitionedWhy: '링크가 복구되면 이웃끼리 가진 메시지를 비교합니다(안티 엔트로피).',
   catchUpWhy: '다시 연결된 노드는 이웃을 찾아 놓친 메시지를 받습니다(안티 엔트로피).',
@@ -45,7 +45,7 @@ export const gossip: typeof gossipText.value = {
     'note:candidate-failed': (me, d, name) =>
       `${appendKoreanParticle(me, '이/가')} ${appendKoreanParticle(getNodeNameFromField(d, 'node', name), '을/를')} 이웃으로 추가하지 못했습니다: 응답이 없습니다.`,
     'note:graft': (me, d, name) =>
-      `${appendKoreanParticle(me, '은/는')} ${getNodeNameFromField(d, 'origin', name)}의 ${formatEventField(d, 'sequence')}번 메시지를 ID만 받아 ${getNodeNameFromField(d, 'to', name)}에게 요청합니다(GRAFT).`,
+      `${appendKoreanParticle(me, '은/는')} ${getNodeNameFromField(d, 'origin', name)}의 ${formatEventField(d, 'sequence')}번 메시지를 ID만 받았으므로 ${getNodeNameFromField(d, 'to', name)}에게 내용을 요청합니다(GRAFT).`,
     'note:message-abandoned': (me, d, name) =>
       `${appendKoreanParticle(me, '은/는')} ${getNodeNameFromField(d, 'origin', name)}의 ${formatEventField(d, 'sequence')}번 메시지를 더 요청할 이웃이 없어 안티 엔트로피(anti-entropy)를 기다립니다.`,
     'note:tree-optimized': (me, d, name) =>

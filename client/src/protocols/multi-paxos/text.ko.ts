@@ -7,7 +7,7 @@ import type { multiPaxosText } from './text.js';
 export const multiPaxos: typeof multiPaxosText.value = {
   name: 'Multi-Paxos',
   description: '슬롯마다 Paxos로 값을 선택해 로그를 복제합니다',
-  survives: '소수가 다운돼도 로그에 합의합니다',
+  survives: '절반 미만이 다운돼도 로그에 합의합니다',
   indices: { lastIndex: '마지막 슬롯', commitIndex: '선택', appliedIndex: '적용' },
   roles: {
     preparing: '1단계: 준비',
@@ -28,15 +28,15 @@ export const multiPaxos: typeof multiPaxosText.value = {
     committed: (author, command) =>
       `${author}의 ${appendKoreanParticle(`“${command}”`, '이/가')} 선택되었습니다.`,
     committedWhy: () => '2단계에서 정족수가 수락했으므로 이 슬롯에 다른 값은 선택(chosen)될 수 없습니다.',
-    committedOnRetry: '처음 슬롯을 다른 값이 차지해 다시 보냈습니다.',
+    committedOnRetry: '원래 슬롯을 다른 값이 차지해서 다시 보낸 명령입니다.',
     overwrittenWhy: '그 슬롯에서 선택되지 않은 값이어서 더 큰 제안 번호의 값으로 바뀌었습니다.',
     ownCommitted: (command) => `내 명령 ${appendKoreanParticle(`“${command}”`, '이/가')} 선택되었습니다.`,
     pauseAtCommit: '명령이 선택될 때',
   },
   electedWhy: (node, epoch) =>
-    `${node}의 요청에 정족수 이상이 ${formatNumber(epoch)}보다 작은 제안 번호(ballot)는 거절하기로 약속했습니다.`,
+    `과반수가 ${node}에게 ${formatNumber(epoch)}보다 작은 제안 번호(ballot)는 거절하겠다고 약속했습니다.`,
   noLeaderWhy: '먼저 타임아웃된 노드가 더 큰 제안 번호로 1단계(준비)를 시작합니다.',
-  countdown: (seconds) => `${seconds}초 뒤 먼저 타임아웃되는 노드가 더 큰 제안 번호로 1단계를 시작합니다.`,
+  countdown: (seconds) => `${seconds}초 뒤 한 노드가 타임아웃되어 더 큰 제안 번호로 1단계를 시작합니다.`,
   blockedProposer: (proposer, needed) =>
     `지금의 장애가 이어지는 동안 ${appendKoreanParticle(proposer, '은/는')} 약속 ${needed}개를 모을 수 없습니다.`,
   rejectedProposer: (proposer, leader) =>
@@ -45,7 +45,7 @@ export const multiPaxos: typeof multiPaxosText.value = {
     'phase-1': {
       text: (names) => `1단계: ${appendKoreanParticle(summarizeNames(names), '이/가')} Prepare를 보냅니다.`,
       why: (ballot, needed, of) =>
-        `제안 번호(ballot) ${formatNumber(ballot)}에 정족수(${of}개 중 ${needed}개)의 약속이 필요합니다.`,
+        `노드 ${of}개 중 ${needed}개(정족수)가 제안 번호(ballot) ${formatNumber(ballot)}에 약속해야 합니다.`,
     },
   },
   fields: {
@@ -54,6 +54,6 @@ export const multiPaxos: typeof multiPaxosText.value = {
   },
   events: {
     'note:ballot-won': (me, d) =>
-      `${appendKoreanParticle(me, '이/가')} 1단계를 마치고 리더가 되었습니다: 정족수 이상이 이후 모든 슬롯에 대해 제안 번호 ${formatEventField(d, 'ballot')}에 약속했습니다.`,
+      `${appendKoreanParticle(me, '이/가')} 1단계를 마치고 리더가 되었습니다: 과반수가 제안 번호 ${formatEventField(d, 'ballot')}에 약속했고, 이 약속은 이후 모든 슬롯에 적용됩니다.`,
   },
 };

@@ -11,7 +11,7 @@ import type { ballotsText, paxosText } from './text.js';
 export const paxos: typeof paxosText.value = {
   name: 'Paxos',
   description: '두 단계를 거쳐 값 하나에 합의합니다',
-  survives: '소수가 다운돼도 값 하나에 합의합니다',
+  survives: '절반 미만이 다운돼도 값 하나에 합의합니다',
   indices: {},
   roles: {
     acceptor: '수락자',
@@ -48,15 +48,15 @@ export const paxos: typeof paxosText.value = {
   },
   events: {
     'note:value-free': (me, d) =>
-      `2단계: 제안 번호 ${formatEventField(d, 'ballot')}의 약속에 수락된 값이 없어 ${appendKoreanParticle(me, '이/가')} ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '을/를')} 제안합니다.`,
+      `2단계: 제안 번호 ${appendKoreanParticle(formatEventField(d, 'ballot'), '으로/로')} 받은 약속에 값이 담겨 있지 않아, ${appendKoreanParticle(me, '은/는')} 원하던 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '을/를')} 제안합니다.`,
     'note:value-bound': (me, d, name) =>
       `2단계: ${appendKoreanParticle(me, '은/는')} 제안 번호 ${formatEventField(d, 'ballot')}에서 ${getNodeNameFromField(d, 'by', name)}의 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '을/를')} 제안해야 합니다. 제안 번호 ${formatEventField(d, 'earlier')}에서 이미 수락된 값입니다.`,
     'note:pre-empted': (me, d, name) =>
-      `${appendKoreanParticle(me, '이/가')} 제안 번호 ${appendKoreanParticle(formatEventField(d, 'ballot'), '을/를')} 포기했습니다: ${getNodeNameFromField(d, 'from', name) === me ? '자신이' : appendKoreanParticle(getNodeNameFromField(d, 'from', name), '이/가')} 이미 ${formatEventField(d, 'promised')}번에 약속했습니다.`,
+      `${appendKoreanParticle(me, '이/가')} 제안 번호 ${appendKoreanParticle(formatEventField(d, 'ballot'), '을/를')} 포기했습니다: ${getNodeNameFromField(d, 'from', name) === me ? '자신이' : appendKoreanParticle(getNodeNameFromField(d, 'from', name), '이/가')} 이미 제안 번호 ${formatEventField(d, 'promised')}에 약속했습니다.`,
     'note:accepted': (me, d, name) =>
       `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 제안 번호 ${formatEventField(d, 'ballot')}에서 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '을/를')} 수락했습니다.`,
     'note:chosen': (me, d, name) =>
-      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${getNodeNameFromField(d, 'by', name)}의 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '이/가')} 선택되었음을 학습했습니다.`,
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 선택된 값을 학습했습니다: ${getNodeNameFromField(d, 'by', name)}의 “${formatEventField(d, 'value')}”.`,
   },
 };
 
@@ -67,25 +67,25 @@ export const paxosBallots: typeof ballotsText.value = {
     nothingWhy: '어느 노드든 값을 제안할 수 있습니다. 하나만 선택(chosen)되고, 그 뒤로는 바뀌지 않습니다.',
     silentWhy: '침묵하는 노드는 자신의 제안조차 보내지 않습니다.',
     preparesHigher: (node, older) =>
-      `1단계: ${appendKoreanParticle(node, '이/가')} ${older}보다 큰 제안 번호로 준비합니다.`,
+      `1단계: ${appendKoreanParticle(node, '이/가')} ${older}보다 큰 번호로 Prepare를 보냅니다.`,
     preparesWhy: (promises, of, ballot) =>
-      `수락자 ${of}개 중 ${promises}개가 번호(ballot)가 ${formatNumber(ballot)}보다 낮은 제안은 거절하겠다고 약속했습니다.`,
+      `수락자 ${of}개 중 ${promises}개가 ${formatNumber(ballot)}보다 작은 제안 번호(ballot)는 거절하겠다고 약속했습니다.`,
     sendsAccept: (node) => `2단계: ${appendKoreanParticle(node, '이/가')} Accept를 보냅니다.`,
     proposesWhy: (votes, of, needed) =>
       votes < needed
         ? `수락자 ${of}개 중 ${votes}개가 수락(accept)했습니다. 정족수는 ${needed}개입니다.`
         : `수락자 ${of}개 중 ${votes}개가 수락해 정족수를 채웠지만, 아직 이를 학습한 노드는 없습니다.`,
     boundWhy: (votes, of) =>
-      `약속에 담겨 온 값이라 이미 선택되었을 수 있습니다. 지금 ${of}개 중 ${votes}개가 수락했습니다.`,
+      `누군가 먼저 수락한 값이라 이미 선택되었을 수도 있습니다. 지금은 ${of}개 중 ${votes}개가 수락했습니다.`,
     accepted: (value) => `${appendKoreanParticle(`“${value}”`, '을/를')} 수락한 노드가 있습니다.`,
     acceptedWhy: '지금은 제안자가 없습니다. 다음 제안자는 1단계에서 이미 수락된 값이 있는지부터 확인합니다.',
     outbidWhy: (winner, won, rival, lost) =>
-      `수락자는 더 낮은 제안 번호(ballot)를 거절합니다. ${rival}의 ${formatNumber(lost)}번이 ${winner}의 ${formatNumber(won)}번에 밀렸습니다.`,
+      `${rival}의 제안 번호 ${appendKoreanParticle(formatNumber(lost), '이/가')} ${winner}의 ${formatNumber(won)}에 밀렸습니다. 수락자는 더 작은 번호를 거절합니다.`,
     tooLateWhy: (rival, ballot, value) =>
-      `${rival}의 제안 번호(${formatNumber(ballot)})가 더 높았지만, 과반수가 이미 ${appendKoreanParticle(`“${value}”`, '을/를')} 수락한 뒤였습니다.`,
+      `${rival}의 제안 번호(${formatNumber(ballot)})가 더 컸지만, 과반수가 이미 ${appendKoreanParticle(`“${value}”`, '을/를')} 수락한 뒤였습니다.`,
     adoptedWhy: (rival) =>
-      `${rival}의 제안 번호가 더 컸지만, 이미 수락된 값이 있어 그 값을 그대로 제안해야 했습니다.`,
+      `${rival}의 제안 번호가 더 컸지만, 이미 수락된 이 값을 이어받아 제안해야 했습니다.`,
     chosenWhy: (votes, of) =>
-      `${of}개 중 ${votes}개가 수락했습니다. 이후의 제안자는 먼저 과반수에게 물어야 하므로 이 값을 따르게 됩니다.`,
+      `과반수(${of}개 중 ${votes}개)가 수락했습니다. 다음 제안자도 1단계에서 이 값을 알게 되어 그대로 제안합니다.`,
   },
 };

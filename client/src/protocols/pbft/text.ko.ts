@@ -52,7 +52,7 @@ export const pbft: typeof pbftText.value = {
     executed: '실행한 순번',
     committed: '커밋된 순번',
     waiting: '대기 중인 요청',
-    viewTimer: '뷰 타이머 대기 대상',
+    viewTimer: '뷰 타이머가 기다리는 것',
     fetching: '상태를 요청한 순번',
   },
   fieldValues: { viewTimer: { none: '없음', request: '요청의 실행', 'new-view': '새 뷰' } },
@@ -67,19 +67,19 @@ export const pbft: typeof pbftText.value = {
     groupNoLeader: (view) => `프라이머리 없음, ${view}`,
     pauseAtLead: '새 뷰가 시작될 때',
     committedWhy: ({ of }, needed) =>
-      `정족수(${of}개 중 ${needed}개)가 PREPARE와 COMMIT으로 두 번 찬성했습니다.`,
+      `정족수(${of}개 중 ${needed}개)가 PREPARE로 한 번, COMMIT으로 또 한 번 찬성했습니다.`,
   },
   electedWhy: (node, epoch, _, of) =>
     epoch === 0
-      ? `명령의 순서를 정합니다. 레플리카 ${of}개는 규칙을 어기는 비잔틴 노드 ${Math.floor((of - 1) / 3)}개를 견딥니다(n\u00a0≥\u00a03f\u00a0+\u00a01).`
+      ? `명령의 순서를 정하는 역할입니다. 노드 ${of}개 중 ${Math.floor((of - 1) / 3)}개는 규칙을 어기는 비잔틴 노드여도 됩니다(n\u00a0≥\u00a03f\u00a0+\u00a01).`
       : `뷰 변경(view change)으로 ${appendKoreanParticle(node, '이/가')} 뷰 ${formatNumber(epoch)}의 프라이머리가 되었습니다.`,
-  noLeaderWhy: '보낸 명령이 타임아웃되어야 뷰 변경(view change)으로 프라이머리를 바꿉니다.',
+  noLeaderWhy: '백업은 명령이 제때 실행되지 않을 때만 프라이머리를 바꿉니다(뷰 변경).',
   countdown: (seconds) => `${seconds}초 뒤 백업이 뷰 변경을 요청합니다.`,
   leaderChanges: {
     'view-change': {
       text: (names) => `뷰 변경: 레플리카 ${names.length}개가 프라이머리를 바꾸려 합니다.`,
       why: (view, needed, of) =>
-        `정족수(${of}개 중 ${needed}개)의 VIEW-CHANGE가 모이면 NEW-VIEW로 뷰 ${appendKoreanParticle(formatNumber(view), '을/를')} 시작합니다.`,
+        `${of}개 중 ${needed}개(정족수)가 VIEW-CHANGE를 보내면 NEW-VIEW로 뷰 ${appendKoreanParticle(formatNumber(view), '을/를')} 시작합니다.`,
     },
   },
   invariants: {
@@ -105,29 +105,29 @@ export const pbft: typeof pbftText.value = {
     'slot:pre-prepared': (me, d, name) =>
       `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 순번 ${formatEventField(d, 'sequence')}의 PRE-PREPARE를 수락했습니다(다이제스트 ${formatEventField(d, 'digest')}).`,
     'slot:prepared': (me, d, name) =>
-      `${summarizeNames(getReportingNodeNames(me, d, name))}에서 순번 ${appendKoreanParticle(formatEventField(d, 'sequence'), '이/가')} prepared 상태가 되었습니다: 정족수인 ${formatEventField(d, 'quorum')}개가 다이제스트 ${formatEventField(d, 'digest')}에 동의합니다.`,
+      `${summarizeNames(getReportingNodeNames(me, d, name))}에서 순번 ${appendKoreanParticle(formatEventField(d, 'sequence'), '이/가')} prepared 상태가 되었습니다: 레플리카 ${formatEventField(d, 'quorum')}개(정족수)가 다이제스트 ${formatEventField(d, 'digest')}에 동의합니다.`,
     'slot:executed': (me, d, name) =>
       `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} COMMIT ${formatEventField(d, 'quorum')}개를 모아 순번 ${appendKoreanParticle(formatEventField(d, 'sequence'), '을/를')} 커밋하고 실행했습니다.`,
     'slot:learned': (me, d, name) =>
-      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 순번 ${formatEventField(d, 'sequence')}의 커밋을 다른 레플리카에게서 확인하고 실행했습니다.`,
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 순번 ${appendKoreanParticle(formatEventField(d, 'sequence'), '이/가')} 커밋된 것을 다른 레플리카에게서 알고 실행했습니다.`,
     'note:view-change': (me, d, name) =>
-      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 뷰 ${appendKoreanParticle(formatEventField(d, 'view'), '으로/로')} 뷰 변경을 요청했습니다: ${getReasonText(viewChangeReasons, d)}.`,
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 뷰 ${appendKoreanParticle(formatEventField(d, 'view'), '으로/로')} 바꾸자고 요청했습니다: ${getReasonText(viewChangeReasons, d)}.`,
     'note:view-entered': (me, d, name) =>
-      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 뷰 ${formatEventField(d, 'view')}에 진입했습니다(이어받은 제안 ${formatNumber(Number(d['prePrepares']))}개).`,
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 뷰 ${formatEventField(d, 'view')}에 들어갔습니다(이어받은 제안 ${formatNumber(Number(d['prePrepares']))}개).`,
     'note:conflicting-pre-prepare': (me, d) =>
       `${appendKoreanParticle(me, '이/가')} 순번 ${formatEventField(d, 'sequence')}에서 서로 모순된 PRE-PREPARE 두 개를 받았습니다. 둘 다 뷰 ${formatEventField(d, 'view')}의 프라이머리가 서명했습니다.`,
     'note:wrong-digest': (me, d, name) =>
-      `${appendKoreanParticle(me, '이/가')} 순번 ${formatEventField(d, 'sequence')}에 대한 ${getNodeNameFromField(d, 'from', name)}의 제안을 거절했습니다: 다이제스트가 배치와 맞지 않습니다.`,
+      `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}의 제안(순번 ${formatEventField(d, 'sequence')})을 거절했습니다: 다이제스트가 배치와 맞지 않습니다.`,
     'note:batch-missing': (me, d) =>
       `${appendKoreanParticle(me, '은/는')} 순번 ${formatEventField(d, 'sequence')}의 다이제스트만 있어 배치를 요청합니다.`,
     'note:view-change-refused': (me, d, name) =>
-      `${appendKoreanParticle(me, '이/가')} 뷰 ${formatEventField(d, 'view')}에 대한 ${getNodeNameFromField(d, 'from', name)}의 VIEW-CHANGE를 거절했습니다: 증명(certificate)이 유효하지 않습니다.`,
+      `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}의 VIEW-CHANGE(뷰 ${formatEventField(d, 'view')})를 거절했습니다: 증명(certificate)이 유효하지 않습니다.`,
     'note:new-view-incomplete': (me, d, name) =>
-      `${appendKoreanParticle(me, '은/는')} 뷰 ${formatEventField(d, 'view')}에 대한 ${getNodeNameFromField(d, 'from', name)}의 NEW-VIEW를 아직 검증할 수 없습니다: 빠진 VIEW-CHANGE가 있습니다.`,
+      `${appendKoreanParticle(me, '은/는')} ${getNodeNameFromField(d, 'from', name)}의 NEW-VIEW(뷰 ${formatEventField(d, 'view')})를 아직 검증할 수 없습니다: 빠진 VIEW-CHANGE가 있습니다.`,
     'note:new-view-refused': (me, d) =>
       `${appendKoreanParticle(me, '이/가')} 뷰 ${appendKoreanParticle(formatEventField(d, 'view'), '을/를')} 떠났습니다: 프라이머리의 NEW-VIEW가 증명(certificate)과 맞지 않습니다.`,
     'note:checkpoint-stable': (me, d, name) =>
-      `${summarizeNames(getReportingNodeNames(me, d, name))}에서 순번 ${formatEventField(d, 'sequence')}의 체크포인트가 안정(stable) 상태가 되었습니다: 정족수 이상이 같은 상태입니다.`,
+      `${summarizeNames(getReportingNodeNames(me, d, name))}에서 순번 ${formatEventField(d, 'sequence')}의 체크포인트가 안정(stable) 상태가 되었습니다: 상태가 같은 레플리카가 정족수만큼 모였습니다.`,
     'note:state-diverged': (me, d) =>
       `순번 ${formatEventField(d, 'sequence')}에서 ${me}의 상태가 정족수를 이룬 노드들과 다릅니다: 비잔틴 노드가 f개를 넘습니다.`,
     'note:state-requested': (me, d, name) =>
@@ -145,5 +145,5 @@ export const pbft: typeof pbftText.value = {
 
 export const pbftSequences: typeof sequencesText.value = {
   loneViewChange: (who) =>
-    `${appendKoreanParticle(who === null ? '내 노드' : summarizeNames(who), '은/는')} 혼자 타임아웃되어, 다른 노드도 프라이머리를 바꿀 때까지 투표하지 못합니다.`,
+    `${appendKoreanParticle(who === null ? '내 노드' : summarizeNames(who), '은/는')} 혼자 뷰 변경을 시작해서, 다른 노드가 따라올 때까지 투표하지 못합니다.`,
 };

@@ -17,12 +17,12 @@ const voteRejections: { readonly [reason: string]: (to: string) => string } = {
   'older-term': (to) => `${to}의 요청은 이전 임기에 보낸 것입니다`,
   'already-voted': () => '이번 임기에 이미 투표했습니다',
   'leader-active': () => '현재 리더가 아직 동작 중입니다',
-  'log-older': (to) => `${to}의 마지막 엔트리 임기가 더 낮습니다`,
+  'log-older': (to) => `${to}의 로그가 더 낮은 임기에서 끝납니다`,
   'log-shorter': (to) => `${to}의 로그가 더 짧습니다`,
 };
 
 const steppedDown: { readonly [reason: string]: string } = {
-  'higher-term': '더 높은 임기를 확인했습니다',
+  'higher-term': '더 높은 임기의 메시지를 받았습니다',
   'no-quorum': '응답하는 노드가 정족수 미만입니다(CheckQuorum)',
   'clock-jumped': '시계가 건너뛰어 그사이 새 리더가 나왔을 수 있습니다',
   removed: '더 이상 투표 노드가 아닙니다',
@@ -37,7 +37,7 @@ const roles: { readonly [role: string]: string } = {
 export const raft: typeof raftText.value = {
   name: 'Raft',
   description: '리더를 선출해 로그를 복제합니다',
-  survives: '소수의 다운은 견디지만 거짓말은 못 견딥니다',
+  survives: '절반 미만의 다운은 견디고 거짓말은 못 견딥니다',
   indices: { lastIndex: '마지막 인덱스', commitIndex: '커밋 인덱스', appliedIndex: '적용 인덱스' },
   roles: {
     follower: '팔로워',
@@ -56,21 +56,22 @@ export const raft: typeof raftText.value = {
     epochLabel: (epoch) => `임기 ${epoch}`,
   },
   electedWhy: (node, epoch, votes, of) =>
-    `${appendKoreanParticle(node, '이/가')} 표를 요청해 ${2 * votes > of ? `${of}표 중 ${votes}표` : '과반수'}로 임기(term) ${formatNumber(epoch)}에 당선되었습니다.`,
+    `${appendKoreanParticle(node, '이/가')} 임기(term) ${formatNumber(epoch)}의 선거에서 ${2 * votes > of ? `${of}표 중 ${votes}표` : '과반수의 표'}를 얻어 당선되었습니다.`,
   noOpWhy: (node, epoch) =>
-    `임기 ${formatNumber(epoch)}의 리더가 된 ${appendKoreanParticle(node, '이/가')} 앞선 엔트리를 커밋하려고 빈 엔트리(no-op)를 추가했습니다.`,
-  noLeaderWhy: '하트비트가 없으면 선거 타임아웃이 먼저 끝난 노드가 선거를 시작합니다.',
-  countdown: (seconds) => `하트비트가 없으면 ${seconds}초 뒤 첫 선거 타임아웃이 끝납니다.`,
+    `임기 ${formatNumber(epoch)}의 리더가 된 ${appendKoreanParticle(node, '이/가')} 이전 임기의 엔트리까지 커밋하려고 빈 엔트리(no-op)를 추가했습니다.`,
+  noLeaderWhy: '하트비트가 끊기면, 가장 먼저 타임아웃된 노드가 선거를 시작합니다.',
+  countdown: (seconds) => `하트비트가 계속 없으면 ${seconds}초 뒤 한 노드가 타임아웃되어 선거에 나섭니다.`,
   leaderChanges: {
     'pre-vote': {
       text: (names) =>
         `${appendKoreanParticle(summarizeNames(names), '이/가')} 타임아웃되어 사전 투표를 시작했습니다.`,
       why: (_, needed, of) =>
-        `선거 타임아웃 뒤 사전 투표(PreVote)에서 ${of}표 중 ${needed}표를 얻어야 후보가 됩니다.`,
+        `후보가 되려면 먼저 사전 투표(PreVote)에서 ${of}표 중 ${needed}표를 얻어야 합니다.`,
     },
     transfer: {
       text: (names) => `${appendKoreanParticle(summarizeNames(names), '이/가')} 후보가 되었습니다.`,
-      why: (term) => `임기(term) ${formatNumber(term)}의 리더를 맡기려고 리더가 TimeoutNow를 보냈습니다.`,
+      why: (term) =>
+        `리더가 역할을 넘기려고 TimeoutNow를 보내 임기(term) ${formatNumber(term)}의 선거가 시작되었습니다.`,
     },
     're-election': {
       text: (names) => `${appendKoreanParticle(summarizeNames(names), '이/가')} 후보가 되었습니다.`,
@@ -81,31 +82,31 @@ export const raft: typeof raftText.value = {
       text: (names) =>
         `${appendKoreanParticle(summarizeNames(names), '이/가')} 타임아웃되어 후보가 되었습니다.`,
       why: (epoch, needed, of) =>
-        `임기(term) ${formatNumber(epoch)}에서 노드마다 한 표입니다. 후보는 정족수(${of}표 중 ${needed}표)를 얻어야 합니다.`,
+        `임기(term) ${formatNumber(epoch)}의 선거입니다. 노드마다 한 표씩, ${of}표 중 ${needed}표(정족수)를 얻으면 당선됩니다.`,
     },
     'split-vote': {
       text: (names) => `표 분산(split vote): ${summarizeNames(names)}에게 표가 갈렸습니다.`,
       why: (term, needed) =>
-        `임기 ${formatNumber(term)}에서는 어느 후보도 ${needed}표를 얻을 수 없습니다. 다음에 타임아웃되는 노드가 새 임기를 시작합니다.`,
+        `임기 ${formatNumber(term)}에서는 어느 후보도 ${needed}표를 얻을 수 없습니다. 먼저 타임아웃되는 노드가 다음 임기의 선거를 엽니다.`,
     },
   },
   steppedDown: {
     'no-quorum': (node) =>
-      `${appendKoreanParticle(node, '은/는')} 정족수와 통신하지 못해 리더에서 물러났습니다(CheckQuorum).`,
+      `${appendKoreanParticle(node, '은/는')} 응답하는 노드가 정족수보다 적어 리더에서 물러났습니다(CheckQuorum).`,
     'higher-term': (node, from) =>
       `${appendKoreanParticle(node, '은/는')} ${from}의 메시지에서 더 높은 임기를 보고 리더에서 물러났습니다.`,
   },
   handedOver: (from, to) => `${appendKoreanParticle(from, '이/가')} ${to}에게 리더 역할을 넘겼습니다.`,
   successor: (leader, term, behind) =>
-    `${behind === null ? '' : `로그가 뒤처진 ${behind} 대신 `}${appendKoreanParticle(leader, '이/가')} 임기 ${formatNumber(term)}에 당선되었습니다.`,
+    `${behind === null ? '' : `로그가 뒤처진 ${behind} 대신 `}${appendKoreanParticle(leader, '이/가')} 임기 ${formatNumber(term)}의 리더가 되었습니다.`,
   refused: (voter, candidate) =>
-    `${appendKoreanParticle(voter, '이/가')} 로그가 뒤처진 ${candidate}에게 투표를 거부합니다.`,
+    `${candidate}의 로그가 뒤처져 있어 ${appendKoreanParticle(voter, '은/는')} 표를 주지 않습니다.`,
   failedElections: (count, needed) =>
-    `임기 ${count}개가 리더 없이 지났습니다. 후보는 다른 노드가 타임아웃되기 전에 ${needed}표를 모아야 합니다.`,
+    `선거가 ${count}차례 연달아 실패했습니다. 후보는 다른 노드가 타임아웃되기 전에 ${needed}표를 모아야 합니다.`,
   partitionedCandidates: (names, term) =>
-    `다수 쪽은 정족수를 유지합니다. 고립된 ${appendKoreanParticle(summarizeNames(names), '은/는')} 타임아웃이 반복되어 임기가 ${formatNumber(term)}까지 올랐습니다.`,
+    `과반수 쪽은 계속 동작합니다. 고립된 ${appendKoreanParticle(summarizeNames(names), '은/는')} 선거만 되풀이하다 임기가 ${formatNumber(term)}까지 올랐습니다.`,
   removedCandidate: (node) =>
-    `제거된 사실을 모르는 ${appendKoreanParticle(node, '이/가')} 리더를 계속 물러나게 합니다. 이 노드를 다운시키거나 CheckQuorum을 켜고 실행하세요.`,
+    `${appendKoreanParticle(node, '이/가')} 구성에서 빠진 줄 모르고 선거를 열어 리더가 자꾸 물러납니다. 이 노드를 다운시키거나 CheckQuorum을 켜고 실행하세요.`,
   invariants: {
     'election-safety': {
       name: '선거 안전성(Election Safety)',
@@ -129,7 +130,7 @@ export const raft: typeof raftText.value = {
     },
     'state-machine-safety': {
       name: '상태 머신 안전성(State Machine Safety)',
-      description: '같은 인덱스에 서로 다른 명령을 적용하는 노드는 없습니다.',
+      description: '같은 인덱스에서는 어느 노드든 같은 명령을 적용합니다.',
     },
     'term-monotonic': { name: '임기 단조 증가', description: '노드는 이전 임기로 돌아가지 않습니다.' },
   },
@@ -139,7 +140,7 @@ export const raft: typeof raftText.value = {
     'role:candidate': (me, d) =>
       `${appendKoreanParticle(me, '이/가')} 임기 ${formatEventField(d, 'epoch')}의 후보가 되어 RequestVote를 보냈습니다.`,
     'role:pre-candidate': (me) =>
-      `${appendKoreanParticle(me, '이/가')} 선거 타임아웃으로 사전 투표(PreVote)를 시작했습니다.`,
+      `${appendKoreanParticle(me, '이/가')} 타임아웃되어 사전 투표(PreVote)를 시작했습니다.`,
     'role:follower': (_, d, name) =>
       `${appendKoreanParticle(summarizeNames(getNodeNamesFromField(d, 'nodes', name)), '은/는')} 임기 ${formatEventField(d, 'epoch')}에서 ${appendKoreanParticle(name(formatEventField(d, 'leader')), '을/를')} 따릅니다.`,
     'note:vote-granted': (me, d, name) =>
@@ -153,7 +154,7 @@ export const raft: typeof raftText.value = {
     'note:pre-vote-not-won': (me, d) =>
       `${appendKoreanParticle(me, '은/는')} 사전 투표에서 정족수를 채우지 못해(찬성 ${formatEventField(d, 'yes')}, 반대 ${formatEventField(d, 'no')}) 임기 ${formatEventField(d, 'term')}에 머뭅니다.`,
     'note:election-not-won': (me, d) =>
-      `${appendKoreanParticle(me, '은/는')} 임기 ${formatEventField(d, 'term')}의 선거에서 선출되지 못했습니다(찬성 ${formatEventField(d, 'yes')}, 반대 ${formatEventField(d, 'no')}).`,
+      `${appendKoreanParticle(me, '은/는')} 임기 ${formatEventField(d, 'term')}의 선거에서 떨어졌습니다(찬성 ${formatEventField(d, 'yes')}, 반대 ${formatEventField(d, 'no')}).`,
     'note:stepped-down': (me, d) =>
       `${appendKoreanParticle(me, '이/가')} ${getOwn(roles, formatEventField(d, 'was')) ?? formatEventField(d, 'was')}에서 물러났습니다: ${getReasonText(steppedDown, d)}.`,
     'note:term-raised': (me, d, name) =>
@@ -165,23 +166,23 @@ export const raft: typeof raftText.value = {
     'note:append-rejected': (me, d, name) =>
       `${getNodeNameFromField(d, 'from', name)}의 로그가 ${formatEventField(d, 'prevLogIndex')}번 엔트리에서 일치하지 않아 ${appendKoreanParticle(me, '이/가')} ${formatEventField(d, 'nextIndex')}번부터 AppendEntries를 다시 보냅니다.`,
     'note:snapshot-sent': (me, d, name) =>
-      `${getNodeNameFromField(d, 'to', name)}에게 필요한 ${formatEventField(d, 'nextIndex')}번 엔트리가 ${me}의 로그에서 압축되어 스냅샷을 보냅니다(InstallSnapshot).`,
+      `${appendKoreanParticle(me, '이/가')} ${formatEventField(d, 'nextIndex')}번 엔트리를 이미 압축해서 ${getNodeNameFromField(d, 'to', name)}에게 스냅샷을 대신 보냅니다(InstallSnapshot).`,
     'note:learners-added': (me, d, name) =>
-      `${appendKoreanParticle(me, '이/가')} ${appendKoreanParticle(summarizeNames(getNodeNamesFromField(d, 'learners', name)), '을/를')} 학습자(learner)로 추가했습니다. 먼저 투표권 없이 로그를 따라잡습니다.`,
+      `${appendKoreanParticle(me, '이/가')} ${appendKoreanParticle(summarizeNames(getNodeNamesFromField(d, 'learners', name)), '을/를')} 투표권 없이 추가했습니다. 먼저 로그를 따라잡아야 합니다.`,
     'note:learner-ahead': (me, d, name) =>
       `돌아온 ${getNodeNameFromField(d, 'from', name)}의 임기(${formatEventField(d, 'term')})가 더 높아서 ${appendKoreanParticle(me, '이/가')} 바로 선거를 시작합니다.`,
     'note:learner-caught-up': (me, d, name) =>
       `${appendKoreanParticle(getNodeNameFromField(d, 'node', name), '이/가')} ${me}의 로그를 따라잡아 투표 노드가 될 수 있습니다.`,
     'note:learner-too-slow': (me, d, name) =>
-      `${appendKoreanParticle(summarizeNames(getNodeNamesFromField(d, 'nodes', name)), '이/가')} 제때 따라잡지 못해 ${appendKoreanParticle(me, '이/가')} 멤버십 변경을 취소했습니다.`,
+      `${appendKoreanParticle(summarizeNames(getNodeNamesFromField(d, 'nodes', name)), '이/가')} 제때 따라잡지 못해 ${appendKoreanParticle(me, '이/가')} 멤버 변경을 취소했습니다.`,
     'note:joint-entered': (me, d, name) =>
       `${appendKoreanParticle(me, '이/가')} 공동 합의(joint consensus)를 시작했습니다: 이전 구성(${summarizeNames(getNodeNamesFromField(d, 'voters', name))})과 새 구성(${summarizeNames(getNodeNamesFromField(d, 'incoming', name))})의 과반수가 모두 필요합니다.`,
     'note:configuration-entered': (me, d, name) =>
       `${appendKoreanParticle(me, '이/가')} 새 구성으로 전환했습니다. 투표 노드: ${summarizeNames(getNodeNamesFromField(d, 'voters', name))}.`,
     'note:configuration-rolled-back': (me, d, name) =>
-      `${appendKoreanParticle(me, '이/가')} 멤버십 변경을 롤백했습니다. 투표 노드: ${summarizeNames(getNodeNamesFromField(d, 'voters', name))}.`,
+      `${appendKoreanParticle(me, '이/가')} 멤버 변경을 롤백했습니다. 투표 노드: ${summarizeNames(getNodeNamesFromField(d, 'voters', name))}.`,
     'note:transfer-began': (me, d, name) =>
-      `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'to', name)}에게 리더십을 이양합니다. 그동안 명령을 받지 않습니다.`,
+      `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'to', name)}에게 리더 역할을 넘기는 중입니다. 그동안은 명령을 받지 않습니다.`,
     'note:transfer-aborted': (me, d, name) =>
       `${appendKoreanParticle(getNodeNameFromField(d, 'to', name), '이/가')} 제때 리더가 되지 못해 ${appendKoreanParticle(me, '이/가')} 리더로 남습니다.`,
     'note:no-term-left': (me) =>
@@ -189,6 +190,6 @@ export const raft: typeof raftText.value = {
     'note:timeout-now': (me, d, name) =>
       `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}의 TimeoutNow를 받아 바로 선거를 시작합니다.`,
     'note:snapshot-stale': (me, d, name) =>
-      `${getNodeNameFromField(d, 'from', name)}의 스냅샷은 ${appendKoreanParticle(me, '이/가')} 이미 가진 내용입니다.`,
+      `${appendKoreanParticle(me, '은/는')} ${appendKoreanParticle(getNodeNameFromField(d, 'from', name), '이/가')} 보낸 스냅샷의 내용을 이미 모두 갖고 있습니다.`,
   },
 };

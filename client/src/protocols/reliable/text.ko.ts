@@ -14,9 +14,9 @@ export const reliable: typeof reliableText.value = {
   survives: '송신자가 다운돼도 전달합니다',
   spreadsWhy: (by) =>
     `${appendKoreanParticle(by, '이/가')} 노드마다 차례로 사본을 보냅니다. 도중에 다운되면 받은 노드가 이어서 보냅니다.`,
-  senderCrashedWhy: '신뢰성(reliable) 브로드캐스트에서는 송신자의 다운을 의심하는 노드가 대신 중계합니다.',
+  senderCrashedWhy: '신뢰성(reliable) 브로드캐스트에서는 송신자가 다운된 것 같으면 받은 노드가 중계합니다.',
   detourWhy: (by) =>
-    `${appendKoreanParticle(by, '과/와')} 이어진 링크가 끊겨, 노드끼리 주기적으로 메시지를 비교할 때까지 기다립니다.`,
+    `${by}에게서 오는 링크가 끊겼습니다. 노드끼리 주기적으로 메시지를 비교할 때 받게 됩니다.`,
   partitionedWhy: '받은 노드가 디스크에 보관했다가 링크가 복구되면 보냅니다.',
   catchUpWhy: '다시 연결된 노드는 다른 노드와 로그를 비교해 놓친 메시지를 받습니다.',
   timers: {
@@ -40,16 +40,16 @@ export const reliable: typeof reliableText.value = {
         ? `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${getNodeNameFromField(d, 'node', name)}의 다운을 의심합니다: 다른 노드의 장애 감지기가 보고했습니다.`
         : `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${getNodeNameFromField(d, 'node', name)}의 다운을 의심합니다: 장애 감지기(failure detector)가 응답을 받지 못했습니다.`,
     'note:node-trusted': (me, d, name) =>
-      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${getNodeNameFromField(d, 'node', name)}에 대한 의심을 해제했습니다.`,
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${getNodeNameFromField(d, 'node', name)}에 대한 의심을 거두었습니다.`,
     'note:node-confirmed': (me, d, name) =>
       `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${appendKoreanParticle(getNodeNameFromField(d, 'node', name), '을/를')} 다운으로 판정했습니다: 제때 반박이 없었습니다.`,
     'note:suspicion-refuted': (me, d) =>
-      `${appendKoreanParticle(me, '이/가')} 인카네이션 ${appendKoreanParticle(formatEventField(d, 'incarnation'), '을/를')} 알려 다운 의심을 반박했습니다.`,
+      `${appendKoreanParticle(me, '이/가')} 다운되지 않았다고 반박했습니다(인카네이션 ${formatEventField(d, 'incarnation')}).`,
   },
 };
 
 export const suspicion: typeof suspicionText.value = {
   suspects: (observers, suspects) =>
     `${appendKoreanParticle(summarizeNames(observers), '이/가')} ${summarizeNames(suspects)}의 다운을 의심합니다.`,
-  suspectsWhy: '장애 감지기는 다운과 링크 단절을 구별하지 못합니다.',
+  suspectsWhy: '장애 감지기는 노드가 다운된 것인지 링크가 끊긴 것인지 구별하지 못합니다.',
 };

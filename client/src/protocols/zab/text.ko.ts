@@ -10,21 +10,21 @@ import { formatNumber } from '../../ui/text/sentence.js';
 import type { zabText } from './text.js';
 
 const reasons: { readonly [reason: string]: string } = {
-  started: '방금 시작함',
-  'leader-silent': '리더 타임아웃',
-  'leader-gone': '리더가 사라짐',
-  'leader-looking': '리더가 물러남',
-  'candidate-gone': '선출된 노드가 리더가 되지 못함',
-  'epoch-refused': '더 높은 에포크에 이미 약속함',
-  'no-quorum': '응답 정족수 미달',
-  'behind-followers': '팔로워의 히스토리가 더 최신임',
-  'later-epoch': '다른 노드가 더 높은 에포크에 약속함',
+  started: '방금 시작한 노드입니다',
+  'leader-silent': '리더가 응답하지 않습니다',
+  'leader-gone': '리더가 사라졌습니다',
+  'leader-looking': '리더가 물러났습니다',
+  'candidate-gone': '선출된 노드가 리더가 되지 못했습니다',
+  'epoch-refused': '더 높은 에포크를 이미 수락했습니다',
+  'no-quorum': '응답하는 노드가 정족수보다 적습니다',
+  'behind-followers': '팔로워의 히스토리가 더 최신입니다',
+  'later-epoch': '다른 노드가 더 높은 에포크를 수락했습니다',
 };
 
 export const zab: typeof zabText.value = {
   name: 'ZAB',
-  description: 'ZooKeeper의 원자적 브로드캐스트. 로그가 가장 최신인 노드가 리더가 됩니다',
-  survives: '소수의 다운을 견딥니다(ZooKeeper)',
+  description: 'ZooKeeper의 원자적 브로드캐스트. 가장 최신인 노드가 리더가 됩니다',
+  survives: '절반 미만의 다운을 견딥니다(ZooKeeper)',
   indices: { lastIndex: '마지막', commitIndex: '커밋', appliedIndex: '전달' },
   roles: {
     looking: '선출 중',
@@ -46,16 +46,17 @@ export const zab: typeof zabText.value = {
     overwrittenWhy: '커밋되지 않았고 새 리더의 히스토리에도 없는 트랜잭션입니다.',
   },
   electedWhy: (node) =>
-    `정족수가 ${appendKoreanParticle(node, '을/를')} 뽑았습니다. 투표한 노드 중 히스토리가 가장 최신이며, 같으면 노드 ID로 정합니다.`,
+    `투표한 노드 중 히스토리가 가장 최신인 ${appendKoreanParticle(node, '이/가')} 뽑혔습니다. 동점이면 노드 ID로 정합니다.`,
   noLeaderWhy: '리더를 잃은 노드는 히스토리(zxid)가 가장 최신인 노드에게 투표합니다.',
-  countdown: (seconds) => `하트비트가 없으면 ${seconds}초 뒤 팔로워가 타임아웃되어 새 리더에게 투표합니다.`,
+  countdown: (seconds) => `하트비트가 없으면 ${seconds}초 뒤 팔로워가 타임아웃되어 선출을 시작합니다.`,
   blockedElection: (names) =>
-    `정족수와 연결되지 않은 노드(${summarizeNames(names)})에 표가 몰리면 선거가 끝나지 않습니다.`,
+    `${summarizeNames(names)} 쪽은 정족수가 모자라므로, 표가 그쪽에 몰리는 한 선출이 끝나지 않습니다.`,
   leaderChanges: {
     discovery: {
       text: (names) =>
         `디스커버리 단계: ${appendKoreanParticle(summarizeNames(names), '이/가')} 예비 리더입니다.`,
-      why: (_, needed, of) => `정족수(${of}개 중 ${needed}개)가 새 에포크(epoch)를 약속해야 합니다.`,
+      why: (_, needed, of) =>
+        `정족수(${of}개 중 ${needed}개)가 예비 리더의 새 에포크(epoch)를 수락해야 합니다.`,
     },
     synchronization: {
       text: (names) =>
@@ -75,7 +76,7 @@ export const zab: typeof zabText.value = {
     },
     'epochs-monotonic': {
       name: '에포크 단조 증가',
-      description: '약속한 에포크와 현재 에포크는 줄어들지 않습니다.',
+      description: '수락한 에포크와 현재 에포크는 줄어들지 않습니다.',
     },
   },
   timers: {
@@ -85,7 +86,7 @@ export const zab: typeof zabText.value = {
   },
   fields: {
     phase: '단계',
-    acceptedEpoch: '약속한 에포크',
+    acceptedEpoch: '수락한 에포크',
     currentEpoch: '현재 에포크',
     lastZxid: '마지막 zxid',
     round: '선출 라운드',
@@ -100,13 +101,13 @@ export const zab: typeof zabText.value = {
     'note:epoch-promised': (me, d, name) =>
       `디스커버리: ${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${formatEventField(d, 'term')}보다 낮은 에포크는 거절하겠다고 ${getNodeNameFromField(d, 'to', name)}에게 약속했습니다.`,
     'note:epoch-refused': (me, d, name) =>
-      `디스커버리: ${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}의 에포크 ${appendKoreanParticle(formatEventField(d, 'epoch'), '을/를')} 거절했습니다. 이미 에포크 ${formatEventField(d, 'accepted')}에 약속했습니다.`,
+      `디스커버리: ${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}의 에포크 ${appendKoreanParticle(formatEventField(d, 'epoch'), '을/를')} 거절했습니다. 이미 에포크 ${appendKoreanParticle(formatEventField(d, 'accepted'), '을/를')} 수락했기 때문입니다.`,
     'note:synchronizes': (me, d, name) => {
       const to = getNodeNameFromField(d, 'to', name);
       const lacks = formatEventField(d, 'lacks');
       switch (formatEventField(d, 'mode')) {
         case 'TRUNC':
-          return `동기화(TRUNC): ${appendKoreanParticle(to, '은/는')} zxid ${formatEventField(d, 'keep')} 다음부터 삭제해야 합니다. ${me}에게 없는 트랜잭션입니다.${lacks === '0' ? '' : ` 새로 ${lacks}개를 받습니다.`}`;
+          return `동기화(TRUNC): ${appendKoreanParticle(to, '은/는')} zxid ${formatEventField(d, 'keep')} 뒤의 트랜잭션을 지워야 합니다. ${me}에게 없기 때문입니다.${lacks === '0' ? '' : ` 그런 다음 ${lacks}개를 새로 받습니다.`}`;
         case 'SNAP':
           return `동기화(SNAP): ${appendKoreanParticle(to, '이/가')} 너무 뒤처져 ${appendKoreanParticle(me, '이/가')} 스냅샷을 보냅니다.`;
         default:
@@ -127,6 +128,6 @@ export const zab: typeof zabText.value = {
     'note:epoch-adopted': (me, d, name) =>
       `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 에포크 ${formatEventField(d, 'epoch')}에서 ${appendKoreanParticle(getNodeNameFromField(d, 'leader', name), '을/를')} 따릅니다.`,
     'note:established': (me, d) =>
-      `${appendKoreanParticle(me, '이/가')} 에포크 ${formatEventField(d, 'epoch')}의 리더가 되었습니다: 정족수 이상이 동기화를 마쳐 브로드캐스트 단계를 시작합니다.`,
+      `${appendKoreanParticle(me, '이/가')} 에포크 ${formatEventField(d, 'epoch')}의 리더가 되었습니다: 정족수가 동기화를 마쳐 브로드캐스트 단계를 시작합니다.`,
   },
 };

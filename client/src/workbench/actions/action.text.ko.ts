@@ -53,6 +53,6 @@ export const action: typeof actionText.value = {
   restart: (name) => `${name} 재시작`,
   crashedBy: (name, owner) => `${name} 님이 ${owner === null ? '내' : `${owner}의`} 노드를 다운시켰습니다.`,
   pausedBy: (name) => `${name} 님이 클러스터를 일시정지했습니다.`,
-  restartedByRemoval: '참가자가 방에서 내보내져 클러스터를 새로 시작합니다.',
+  restartedByRemoval: '참가자를 방에서 내보냈으므로 클러스터를 새로 시작합니다.',
   startedBy: (name, protocol) => `${name} 님이 ${protocol} 실행을 새로 시작했습니다.`,
 };

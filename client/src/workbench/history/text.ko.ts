@@ -34,8 +34,9 @@ export const history: typeof historyText.value = {
   commands: (count) => `명령 ${formatNumber(count)}개가 확정되었습니다.`,
   retried: (word) => `${object(word)} 다시 보냈습니다.`,
   deduplicated: (word) => `두 번째 ${appendKoreanParticle(`“${word}”`, '은/는')} 중복이어서 건너뛰었습니다.`,
-  equivocation: (leader) => `${subject(leader)} 노드마다 다른 값을 제안하는 거짓말을 했습니다.`,
-  prepared: (node, epoch) => `${subject(node)} ${epoch}의 Prepare를 보냈습니다.`,
+  equivocation: (leader) => `${subject(leader)} 노드마다 다른 값을 제안해 거짓말을 했습니다.`,
+  prepared: (node, epoch) =>
+    `${subject(node)} ${appendKoreanParticle(epoch, '으로/로')} Prepare를 보냈습니다.`,
   proposed: (node, value) => `${subject(node)} ${object(value)} 제안했습니다.`,
   bound: (node, value) =>
     `${appendKoreanParticle(node, '은/는')} 이미 수락된 ${object(value)} 제안해야 했습니다.`,

@@ -3,7 +3,7 @@ import { summarizeNames } from '../../ui/text/lists.ko.js';
 import type { membershipText } from './text.js';
 
 export const membership: typeof membershipText.value = {
-  button: '멤버십',
+  button: '멤버 변경',
   transferLeadership: (name) => `${appendKoreanParticle(name, '을/를')} 리더로`,
   removeVoter: (name) => `${name} 투표권 회수`,
   replace: (gone, next) =>
@@ -12,13 +12,13 @@ export const membership: typeof membershipText.value = {
   alreadyLeader: (name) => `${appendKoreanParticle(name, '은/는')} 이미 리더입니다.`,
   tooFew: (n) => `다운을 견디려면 투표 노드가 ${n}개 이상 필요합니다.`,
   tooMany: (n) => `투표 노드는 최대 ${n}개입니다.`,
-  changing: '멤버십 변경이 진행 중입니다.',
+  changing: '멤버 변경이 진행 중입니다.',
   catchingUp: (names) =>
-    `${appendKoreanParticle(names, '이/가')} 로그를 따라잡기를 기다립니다. 그 뒤에 투표권을 받습니다.`,
+    `${appendKoreanParticle(names, '이/가')} 로그를 따라잡는 중입니다. 다 따라잡으면 투표권을 받습니다.`,
   cancel: '취소',
   jointConsensus: '공동 합의(joint consensus): 이전 구성과 새 구성 양쪽의 과반수가 필요합니다.',
   majorityGone: (here, all) =>
-    `투표 노드 ${all}개 중 ${here}개만 접속해 있어 정족수 미달로 커밋할 수 없습니다. 닫힌 탭을 다시 여세요. 되살릴 수 없다면 새로 시작하세요. 새 실행은 빈 로그에서 시작합니다.`,
+    `투표 노드 ${all}개 중 ${here}개만 접속해 있습니다. 정족수가 모자라 커밋할 수 없으니 닫힌 탭을 다시 여세요. 열 수 없다면 빈 로그로 새로 시작해야 합니다.`,
   rejoined: (who) =>
     `${appendKoreanParticle(summarizeNames(who), '은/는')} 오프라인인데, 같은 이름의 탭이 투표권 없이 들어와 있습니다. 같은 사람이라면 브라우저가 이전 노드를 저장하지 않은 것입니다.`,
   restoreVoter: '투표권 돌려주기',
@@ -32,14 +32,14 @@ export const membership: typeof membershipText.value = {
     title: '나가기 전에 역할을 넘기는 중',
     blockedTitle: '역할을 넘기지 않고 나갈까요?',
     waiting: '남는 노드들이 로그를 이어받는 중입니다. 끝나면 자동으로 나갑니다.',
-    risk: '지금 나가면 남은 사람들이 정족수를 기다려야 하거나 로그를 잃을 수도 있습니다.',
+    risk: '지금 나가면 정족수가 모자라 클러스터가 멈추거나 로그가 사라질 수도 있습니다.',
     obstacles: {
-      unsupported: '이 프로토콜은 구성이 고정이라 다른 노드가 내 노드를 대신할 수 없습니다.',
+      unsupported: '이 프로토콜은 멤버를 바꿀 수 없어 다른 노드가 내 노드를 대신할 수 없습니다.',
       stopped: '클러스터가 일시정지되어 있어 구성을 바꿀 수 없습니다.',
       unreachable: '서로 연결된 노드가 정족수에 못 미쳐 구성을 바꿀 수 없습니다.',
     },
     keepsLog:
-      '지금 나가도 로그는 남습니다. 다만 남은 사람들이 리더 선출이나 정족수를 기다려야 할 수 있습니다.',
+      '지금 나가도 로그는 남습니다. 다만 새 리더가 뽑히거나 정족수가 찰 때까지 클러스터가 멈출 수 있습니다.',
     losesLog: '지금 나가면 남은 사람들은 모든 명령을 잃고 빈 로그로 새로 시작합니다.',
     stay: '남으려면 이 창을 닫으세요.',
     now: '지금 나가기',
@@ -53,23 +53,26 @@ export const membership: typeof membershipText.value = {
     isBack: (who) =>
       `${who === null ? '' : `${summarizeNames(who)} 님이 `}디스크 없이 새 노드로 돌아왔습니다.`,
     noQuorum: '정족수가 모자라 구성을 바꿀 수 없습니다.',
-    awaitsReturn: (who) => `${summarizeNames(who)} 님을 기다리거나, 그 노드를 눌러 빼고 계속하세요.`,
-    awaitsRestart: '구성 변경도 로그 엔트리이므로 다운된 노드가 돌아오기를 기다립니다.',
+    awaitsReturn: (who) => `${summarizeNames(who)} 님을 기다리거나, 그 노드를 눌러서 뺀 뒤 계속하세요.`,
+    awaitsRestart: '멤버 변경도 로그에 커밋해야 하므로, 다운된 노드가 돌아와야 합니다.',
     noLeader: '구성을 바꾸려면 리더가 필요합니다.',
-    unreachable: '리더가 아직 새 노드에 닿지 못합니다.',
+    unreachable: '리더가 아직 새 노드와 연결되지 않았습니다.',
     startingSpares: '예비 노드가 먼저 시작되어야 합니다.',
     paused: '클러스터를 재개하면 구성이 바뀝니다.',
     appending: '리더가 구성을 바꾸는 중입니다.',
     sendingLog: (leader) => `${appendKoreanParticle(leader ?? '내 노드', '이/가')} 로그를 보내는 중입니다.`,
-    sendingLogWhy: '새 노드는 커밋을 늦추지 않도록 로그를 따라잡은 뒤에 투표합니다.',
+    sendingLogWhy: '새 노드는 로그를 따라잡은 뒤에 투표권을 받습니다. 그래야 커밋이 늦어지지 않습니다.',
     joint: '이전 구성과 새 구성이 모두 동의해야 합니다.',
     jointWhy: '공동 합의(joint consensus): 변경이 커밋될 때까지 양쪽의 과반수가 필요합니다.',
     voting: (who, spares) =>
       `${who === null ? '내 노드가' : `${summarizeNames(who)} 님이`} ${spares === 0 ? '' : '예비 노드 대신 '}투표권을 얻었습니다.`,
     keptLog: '로그의 좁은 회색 엔트리가 이 변경의 기록입니다. 명령은 그대로 남습니다.',
-    restartsSoon: (protocol) => `${protocol}의 구성은 고정이라 곧 새 실행을 시작합니다.`,
-    fixedMembers: (protocol) => `${protocol}의 구성은 고정이라 빈 로그로 새로 시작했습니다.`,
-    inNewRun: (protocol) => `${protocol}의 구성은 고정이라 새로 시작했고, 그 전의 값만 사라졌습니다.`,
+    restartsSoon: (protocol) =>
+      `${appendKoreanParticle(protocol, '은/는')} 멤버를 바꿀 수 없어 곧 새로 시작합니다.`,
+    fixedMembers: (protocol) =>
+      `${appendKoreanParticle(protocol, '은/는')} 멤버를 바꿀 수 없어 빈 로그로 새로 시작했습니다.`,
+    inNewRun: (protocol) =>
+      `${appendKoreanParticle(protocol, '은/는')} 멤버를 바꿀 수 없어 새로 시작했습니다. 사라진 것은 그 전의 값뿐입니다.`,
     startedAgain: '투표 노드가 한꺼번에 너무 많이 나가서, 그 전의 명령은 사라졌습니다.',
   },
 };

@@ -11,7 +11,8 @@ export const recordings: typeof recordingsText.value = {
   showViolation: '그 시점 보기',
   replayViolation: '위반 장면 다시 보기',
   whole: '특정 시점이 아니라 실행 전체에 대한 결과입니다.',
-  unreported: '모든 단계를 보는 시뮬레이터만 감지할 수 있습니다. 노드의 보고로는 모든 불변식이 유지됩니다.',
+  unreported:
+    '실행 전체를 보는 시뮬레이터만 알 수 있는 위반입니다. 노드의 보고만 보면 불변식이 모두 유지됩니다.',
   toPlayground: '자유 실험',
   otherCode: (written, here) =>
     written === here
@@ -19,7 +20,7 @@ export const recordings: typeof recordingsText.value = {
       : `버전 ${written}에서 만든 링크입니다. 이 버전(${here})에서는 같은 시드로도 실행이 달라집니다. 링크를 만든 버전에서 여세요.`,
   save: '이 실행 저장',
   saveRun: '실행 기록 저장',
-  saveRunTitle: '이 실행의 이름과 명령이 담긴 파일입니다. 자유 실험 페이지에서 열 수 있습니다.',
+  saveRunTitle: '참가자 이름과 명령이 담긴 파일입니다. 자유 실험 페이지에서 열 수 있습니다.',
   saveLog: 'ShiViz용 내보내기',
   saveLogTitle: '벡터 시계가 붙은 로그입니다. ShiViz가 선후 관계(happens-before)를 그려 줍니다.',
   noMessages: '기록된 메시지가 없습니다. 속도를 낮추면 메시지도 기록됩니다.',

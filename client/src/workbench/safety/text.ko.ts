@@ -39,7 +39,7 @@ export const safety: typeof safetyText.value = {
     'election-safety': '한 임기에 리더가 둘입니다.',
     'leader-append-only': '리더가 자기 로그의 엔트리를 지웠습니다.',
     'log-matching': '두 로그의 내용이 서로 다릅니다.',
-    'leader-completeness': '리더에게 커밋된 엔트리가 없습니다.',
+    'leader-completeness': '커밋된 엔트리가 리더의 로그에서 빠졌습니다.',
     'at-most-once': '같은 명령이 두 번 실행되었습니다.',
     'one-vote-per-term': '한 노드가 한 임기에 두 번 투표했습니다.',
     'state-machine-safety': '두 노드가 서로 다른 엔트리를 적용했습니다.',
@@ -50,24 +50,24 @@ export const safety: typeof safetyText.value = {
     'one-leader-per-epoch': '한 에포크에 리더가 둘입니다.',
     'one-promise-per-epoch': '한 노드가 같은 에포크를 두 리더에게 약속했습니다.',
     'epochs-monotonic': '노드의 에포크가 줄었습니다.',
-    'one-prepared': '한 순번에 요청이 둘입니다.',
+    'one-prepared': '두 요청이 같은 순번을 받았습니다.',
     'executed-in-order': '요청이 순번과 다르게 실행되었습니다.',
     'one-primary-per-view': '한 뷰에 프라이머리가 둘입니다.',
     'view-monotonic': '레플리카의 뷰 번호가 줄었습니다.',
   },
   violation: {
-    title: (index) => `${index === null ? '' : `${formatNumber(index)}번에서 `}일치성 위반.`,
+    title: (index) => `${index === null ? '' : `${formatNumber(index)}번 엔트리에서 `}일치성 위반.`,
     lasts: '이번 실행은 이미 일치성이 깨져 아무것도 보장되지 않습니다.',
     conflict: (one, value, other, otherValue) =>
-      `${appendKoreanParticle(one, '은/는')} ${value}, ${appendKoreanParticle(other, '은/는')} ${otherValue}입니다.`,
+      `${one}에게는 ${value}, ${other}에게는 ${appendKoreanParticle(otherValue, '이/가')} 있습니다.`,
     byzantine: (names, limit) =>
-      `${appendKoreanParticle(names.join(', '), '이/가')} 비잔틴이었는데, ${limit}`,
+      `${appendKoreanParticle(names.join(', '), '이/가')} 비잔틴 노드였습니다. ${limit}`,
     lied: (names, limit) =>
-      `${appendKoreanParticle(names.join(', '), '이/가')} 노드마다 다른 값을 보냈는데, ${limit}`,
+      `${appendKoreanParticle(names.join(', '), '이/가')} 노드마다 다른 값을 보냈습니다. ${limit}`,
     votedTwice: (names, quorum) =>
-      `${appendKoreanParticle(names.join(', '), '이/가')} 양쪽에 투표해 둘 다 ${quorum}표를 얻었습니다.`,
-    limit: (all, tolerated) => `레플리카 ${all}개는 비잔틴 노드 ${tolerated}개만 견딥니다.`,
-    crashesOnly: (protocol) => `${protocol}에서는 노드 다운만 견딜 수 있습니다.`,
+      `${appendKoreanParticle(names.join(', '), '이/가')} 양쪽에 투표해 두 값 모두 ${quorum}표를 얻었습니다.`,
+    limit: (all, tolerated) => `레플리카 ${all}개로는 비잔틴 노드를 ${tolerated}개까지만 견딥니다.`,
+    crashesOnly: (protocol) => `${appendKoreanParticle(protocol, '이/가')} 견디는 장애는 다운뿐입니다.`,
   },
   broadcastAgreement: {
     name: '일치성(agreement)',
@@ -75,7 +75,7 @@ export const safety: typeof safetyText.value = {
     description: '정상 노드 하나에 전달된 메시지는 결국 모든 정상 노드에 전달됩니다.',
     notGuaranteed: (protocol) => `${protocol}에서는 보장되지 않습니다.`,
   },
-  byzantineWhy: '정상 노드는 모순된 메시지(equivocation)를 보내지 않습니다. 어느 노드일까요?',
+  byzantineWhy: '정상 노드는 모순된 메시지(equivocation)를 보내지 않습니다. 누가 보냈을까요?',
   toNow: '현재로',
   verdicts: { holds: '유지', violated: '위반', unchecked: '아직 판단 불가' },
   allHold: (all) => `불변식(invariant) ${all}개가 모두 유지됩니다`,
@@ -105,13 +105,13 @@ export const safety: typeof safetyText.value = {
     votes: (me, one, other, epoch) =>
       `${appendKoreanParticle(me, '이/가')} ${epoch}에서 ${appendKoreanParticle(one, '과/와')} ${appendKoreanParticle(other, '을/를')} 모두 지지했습니다.`,
     stale: (me, client, read, other, decided) =>
-      `오래된 읽기: ${appendKoreanParticle(me, '이/가')} 리스로 ${client === me ? '자기 클라이언트' : client}에게 ${read}번 엔트리 기준으로 응답했지만, ${other}에게는 이미 ${decided}번 엔트리가 있었습니다.`,
+      `오래된 읽기: ${appendKoreanParticle(me, '이/가')} 리스를 믿고 ${client === me ? '자기 클라이언트' : client}에게 ${read}번 엔트리까지만 반영해 응답했지만, ${other}에게는 이미 ${decided}번 엔트리가 있었습니다.`,
     chosen: (one, other) =>
       `${appendKoreanParticle(one.join(', '), '이/가')} 학습한 값이 ${other.join(', ')}의 값과 다릅니다.`,
     accepted: (ballot, one, other) =>
       `제안 번호 ${ballot}에서 ${appendKoreanParticle(one.join(', '), '이/가')} 수락한 값이 ${other.join(', ')}의 값과 다릅니다.`,
     applied: (index, one, other) =>
-      `${index}번 엔트리 적용 후 ${one.join(', ')}의 저장소가 ${other.join(', ')}의 저장소와 다릅니다.`,
+      `${index}번 엔트리까지 적용한 ${one.join(', ')}의 저장소가 ${other.join(', ')}의 저장소와 다릅니다.`,
     prepared: (view, number, one, other) =>
       `뷰 ${view}, 순번 ${number}에서 ${appendKoreanParticle(one.join(', '), '이/가')} prepare한 요청이 ${other.join(', ')}의 요청과 다릅니다.`,
     committed: (sequence, one, other) =>
@@ -121,22 +121,22 @@ export const safety: typeof safetyText.value = {
     mismatch: (one, other, index, term) =>
       `${one}, ${other} 모두 임기 ${term}의 ${index}번 엔트리가 있지만, 거기까지의 로그가 서로 다릅니다.`,
     incomplete: (holder, leader, index, term) =>
-      `${appendKoreanParticle(holder, '이/가')} 커밋되었다고 보고한 ${index}번 엔트리가 임기 ${term}의 리더 ${leader}에게 없습니다.`,
+      `${holder}의 보고로는 ${index}번 엔트리가 커밋되었는데, 임기 ${term}의 리더 ${leader}에게는 이 엔트리가 없습니다.`,
     executedTwice: (client, one, other) =>
-      `${client}의 명령이 ${one}번과 ${other}번 엔트리에서 두 번 실행되었습니다.`,
+      `${client}의 명령이 ${one}번 엔트리에서 실행되고 ${other}번 엔트리에서 또 실행되었습니다.`,
     inOrder: (me, now, before) =>
-      `${appendKoreanParticle(me, '이/가')} ${before}번 엔트리 바로 다음에 ${now}번을 적용했습니다.`,
+      `${appendKoreanParticle(me, '이/가')} ${before}번 엔트리 바로 다음에 ${now}번 엔트리를 적용했습니다.`,
     epoch: (me, before, now) =>
       `${appendKoreanParticle(me, '이/가')} ${before}에서 ${appendKoreanParticle(now, '으로/로')} 되돌아갔습니다.`,
     twice: (me) => `${appendKoreanParticle(me, '이/가')} 같은 메시지를 두 번 전달했습니다.`,
     content: (one, other) =>
       `메시지 ID가 같은데 ${one.join(', ')}에 전달된 내용이 ${other.join(', ')}에 전달된 내용과 다릅니다.`,
     fifo: (me, now, before) =>
-      `${appendKoreanParticle(me, '이/가')} ${before}번 메시지 다음에 ${now}번을 전달했습니다.`,
+      `${appendKoreanParticle(me, '이/가')} ${before}번 메시지 다음에 ${now}번 메시지를 전달했습니다.`,
   },
   accused: {
     signed: (names, count) =>
-      `${appendKoreanParticle(names === null ? `노드 ${count}개` : names.join(', '), '이/가')} 비잔틴임이 서명으로 증명되었습니다`,
+      `${appendKoreanParticle(names === null ? `노드 ${count}개` : names.join(', '), '이/가')} 비잔틴이라는 서명된 증거가 있습니다`,
     unsigned: (names, count) =>
       `${appendKoreanParticle(names === null ? `노드 ${count}개` : names.join(', '), '이/가')} 모순된 메시지를 보냈다는 보고가 있습니다`,
   },

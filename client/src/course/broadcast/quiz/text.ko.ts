@@ -18,13 +18,13 @@ function describeArrival({ message, relayedBy }: Arrival): string {
   return `${josa(describe(message), '이/가')} ${relayedBy === null ? '' : `${relayedBy}의 중계로 `}도착했습니다.`;
 }
 
-const reliable = '프로토콜: FIFO 순서의 지연 중계(lazy) 신뢰성 브로드캐스트';
+const reliable = '프로토콜: 신뢰성 브로드캐스트(지연 중계 방식, FIFO 순서)';
 
 function askDelivery(facts: DeliverySituation): Prompt {
   const { message, delivered, heldBack, missingCauses } = facts;
   const causes = missingCauses.map(
     (cause) =>
-      `${josa(message.origin, '은/는')} ${josa(describe(cause), '을/를')} 전달한 뒤에 이 메시지를 보냈습니다. 그 메시지는 내 노드에 아직 오지 않았습니다.`,
+      `${josa(message.origin, '은/는')} ${josa(describe(cause), '을/를')} 전달받은 뒤에 이 메시지를 보냈습니다. 내 노드에는 ${josa(`“${cause.value}”`, '이/가')} 아직 오지 않았습니다.`,
   );
   return {
     message: describeArrival(facts),
@@ -48,11 +48,11 @@ function askRelay(facts: RelaySituation): Prompt {
 function askOrder({ own, other, sender, isSenderUp, log, commitIndex }: OrderSituation): Prompt {
   const order = log.map((value, i) => `#${i + 1}\u00a0“${value}”`).join(', ');
   return {
-    message: `리더가 ${commitIndex === 0 ? '아직 커밋된 것이 없다고' : `#${commitIndex}까지 커밋되었다고`} 알립니다. 지금 무엇을 전달할까요?`,
+    message: `${commitIndex === 0 ? '아직 커밋된 것이 없다고' : `#${commitIndex}까지 커밋되었다고`} 리더가 알려 왔습니다. 지금 무엇을 전달할까요?`,
     state: [
       '프로토콜: 원자적 브로드캐스트',
       `내가 ${josa(`“${own}”`, '을/를')} 보낸 뒤 ${josa(sender, '이/가')} ${josa(`“${other}”`, '을/를')} ${isSenderUp ? '보냈습니다' : '보내고 다운되었습니다'}.`,
-      `리더에게 받았지만 전달하지 않음: ${order}`,
+      `리더에게서 받았고 아직 전달하지 않은 메시지: ${order}`,
     ],
     choices: {
       none: '아직 전달하지 않기',
@@ -68,10 +68,12 @@ function askGossip(facts: GossipSituation): Prompt {
     message: `${describeArrival(facts)} 지금 누구에게 보낼까요?`,
     state: [
       `프로토콜: 가십(팬아웃 ${facts.fanOut})`,
-      `앞서 받은 이 메시지의 사본: ${facts.earlierCopies}개`,
+      facts.earlierCopies === 0
+        ? '처음 받은 메시지입니다.'
+        : `같은 메시지를 이미 ${facts.earlierCopies}차례 받았습니다.`,
       '의심하는 노드는 없습니다.',
     ],
-    choices: { none: '보내지 않기', some: `무작위 피어 ${facts.fanOut}개`, all: '모든 피어' },
+    choices: { none: '보내지 않기', some: `무작위로 고른 노드 ${facts.fanOut}개`, all: '모든 노드' },
   };
 }
 
@@ -84,7 +86,7 @@ export const broadcastQuiz: typeof text.value = {
     '네트워크에서 받은 메시지를 애플리케이션에 넘기는 것이 전달(deliver)입니다. 받은 메시지를 바로 넘기지 않고 보류할 수도 있습니다.',
     '송신자는 자기가 브로드캐스트하는 메시지에 1, 2, 3 순으로 번호를 붙입니다. 다른 노드의 메시지를 대신 보내는 것이 중계(relay)입니다.',
     'FIFO는 선입선출(first in, first out)입니다. 네트워크에서는 메시지가 지연되거나 순서가 바뀔 수 있습니다.',
-    '여기의 원자적 브로드캐스트에서는 리더가 모든 메시지에 번호를 매기고, 과반수가 저장하면 커밋합니다.',
+    '이 퀴즈의 원자적 브로드캐스트에서는 리더가 모든 메시지에 번호를 매기고, 과반수가 저장하면 커밋합니다.',
   ],
   rules: {
     noDuplication: {
@@ -109,7 +111,7 @@ export const broadcastQuiz: typeof text.value = {
     },
     atomicity: { statement: '커밋된 메시지는 송신자가 다운되어도 전달합니다.', source: `${book} 6.1절` },
     gossip: {
-      statement: '가십에서는 처음 받은 사본만 무작위 피어 몇 개에 중계합니다.',
+      statement: '가십에서는 메시지를 처음 받았을 때만, 무작위로 고른 노드 몇 개에 중계합니다.',
       source: `${book} 3.8절`,
     },
   },
@@ -124,23 +126,23 @@ export const broadcastQuiz: typeof text.value = {
     }),
     gap: (facts) => ({
       ...askDelivery(facts),
-      explanation: `먼저 전달해야 할 ${facts.message.origin}의 ${facts.message.sequence - 1}번 메시지를 앞질러 왔습니다. 다른 송신자의 번호는 상관없습니다. FIFO 순서가 필요 없다면 바로 전달합니다.`,
+      explanation: `${facts.message.origin}의 ${facts.message.sequence - 1}번 메시지를 먼저 전달해야 하는데 아직 오지 않았습니다. 다른 송신자의 번호는 상관없습니다. FIFO 순서가 필요 없다면 바로 전달합니다.`,
     }),
     gapRemains: (facts) => ({
       ...askDelivery(facts),
-      explanation: `${facts.message.origin}의 1번 메시지가 아직 오지 않았습니다. 1번이 도착하면 셋을 순서대로 전달합니다.`,
+      explanation: `${facts.message.origin}의 1번 메시지가 아직 오지 않았습니다. 그 메시지가 도착하면 세 메시지를 순서대로 전달합니다.`,
     }),
     fillsGap: (facts) => ({
       ...askDelivery(facts),
-      explanation: `${facts.message.origin}의 바로 다음 메시지입니다. 이어서 보류 중이던 메시지도 전달합니다.`,
+      explanation: `${facts.message.origin}의 메시지 중 바로 다음 차례이므로 전달합니다. 이어서 보류 중이던 메시지도 전달합니다.`,
     }),
     answerFirst: (facts) => ({
       ...askDelivery(facts),
-      explanation: `${facts.message.origin}의 바로 다음 메시지이고, FIFO 순서의 조건은 그것뿐입니다. 아직 받지 못한 메시지에 대한 답장일 수 있으므로, 인과(causal) 브로드캐스트라면 보류합니다.`,
+      explanation: `${facts.message.origin}의 메시지 중 바로 다음 차례이므로 FIFO 순서에서는 전달합니다. 인과(causal) 순서라면 보류합니다. 아직 받지 못한 메시지의 답장일 수 있기 때문입니다.`,
     }),
     originTrusted: (facts) => ({
       ...askRelay(facts),
-      explanation: `${josa(facts.message.origin, '을/를')} 의심하지 않으므로, 모두에게 보내는 일은 송신자에게 맡깁니다. 메시지는 보관했다가 나중에 의심하게 되면 중계합니다. eager 알고리즘이라면 지금 중계합니다.`,
+      explanation: `${josa(facts.message.origin, '을/를')} 의심하지 않으므로, 모두에게 보내는 일은 송신자에게 맡깁니다. 메시지는 보관했다가 나중에 의심하게 되면 중계합니다. 즉시 중계(eager) 방식이라면 지금 중계합니다.`,
     }),
     originSuspected: (facts) => ({
       ...askRelay(facts),
@@ -154,17 +156,17 @@ export const broadcastQuiz: typeof text.value = {
     committed: (facts) => ({
       ...askOrder(facts),
       explanation:
-        '내 메시지는 먼저 보냈지만 리더에 나중에 도착했습니다. 전체 순서는 모든 노드에서 순서가 같다는 뜻이며, 보낸 순서와는 달라도 됩니다.',
+        '내가 먼저 보냈지만 리더에게는 내 메시지가 나중에 도착했습니다. 전체 순서는 모든 노드에서 순서가 같다는 뜻이며, 보낸 순서와는 달라도 됩니다.',
     }),
     senderCrashed: (facts) => ({
       ...askOrder(facts),
       explanation:
-        '리더는 이미 둘을 이 순서로 전달했습니다. 송신자가 다운되어도 메시지는 정상 노드 모두에 전달되거나 어디에도 전달되지 않아야 합니다(원자성).',
+        '리더는 이미 두 메시지를 이 순서로 전달했습니다. 송신자가 다운되어도 메시지는 정상 노드 모두에 전달되거나 어디에도 전달되지 않아야 합니다(원자성).',
     }),
     firstCopy: (facts) => ({
       ...askGossip(facts),
       explanation:
-        '가십은 의심 여부와 상관없이 새 메시지를 중계합니다. 피어를 몇 개만 고르므로 부하가 분산되지만, 아무도 고르지 않은 노드는 누락됩니다.',
+        '가십에서는 송신자를 의심하지 않아도 새 메시지를 중계합니다. 노드를 몇 개만 고르므로 부하는 분산되지만, 아무도 고르지 않은 노드는 메시지를 받지 못합니다.',
     }),
     secondCopy: (facts) => ({
       ...askGossip(facts),

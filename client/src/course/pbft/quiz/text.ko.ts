@@ -53,24 +53,25 @@ export const pbftQuiz: typeof text.value = {
       source: `${paper} 4.2절`,
     },
     prepared: {
-      statement: 'PRE-PREPARE와 일치하는 PREPARE가 서로 다른 백업에서 2f개 모이면 prepared 상태입니다.',
+      statement:
+        'PRE-PREPARE를 수락하고, 그와 일치하는 PREPARE를 서로 다른 백업에게서 2f개 모으면 prepared 상태가 됩니다.',
       source: `${paper} 4.2절, prepared 조건`,
     },
     committed: {
       statement:
-        'prepared 상태인 요청에 일치하는 COMMIT이 레플리카 2f + 1개에서 모이면 실행합니다. 단, 앞 순번의 요청을 모두 실행한 뒤여야 합니다.',
+        '요청이 prepared 상태이고, 레플리카 2f + 1개가 그와 일치하는 COMMIT을 보냈으면 실행합니다. 단, 앞 순번의 요청을 모두 실행한 뒤여야 합니다.',
       source: `${paper} 4.2절, committed-local 조건`,
     },
     viewChange: {
       statement:
-        '내 타이머가 만료되거나 다른 레플리카 f + 1개가 더 높은 뷰를 요청하면 뷰 변경에 참여합니다. VIEW-CHANGE에는 내가 prepared 상태인 요청을 담습니다.',
+        '내 타이머가 만료되거나 다른 레플리카 f + 1개가 더 높은 뷰를 요청하면 뷰 변경에 참여합니다. VIEW-CHANGE에는 내 노드에서 prepared 상태가 된 요청을 담습니다.',
       source: `${paper} 4.4절, 4.5.2절`,
     },
   },
   questions: {
     afterGap: (facts) => ({
       ...ask(facts),
-      explanation: `현재 뷰의 프라이머리가 보냈고, 이 순번으로 수락한 다른 다이제스트가 없습니다. ${facts.executed + 1}번을 아직 실행하지 못했지만, 순서를 지켜야 하는 것은 실행뿐입니다.`,
+      explanation: `현재 뷰의 프라이머리가 보냈고, 이 순번으로 수락한 다른 다이제스트가 없습니다. 순번 ${josa(`${facts.executed + 1}`, '을/를')} 아직 실행하지 못했어도 괜찮습니다. 순서는 실행할 때만 지키면 됩니다.`,
     }),
     conflicting: (facts) => ({
       ...ask(facts),
@@ -78,12 +79,12 @@ export const pbftQuiz: typeof text.value = {
     }),
     oldView: (facts) => ({
       ...ask(facts),
-      explanation: `${josa(`${facts.message.from}`, '은/는')} 이미 지난 뷰 ${facts.message.view}의 프라이머리입니다. 뷰 ${facts.view}에서는 ${facts.primary}만 순번을 붙일 수 있습니다.`,
+      explanation: `${josa(`${facts.message.from}`, '은/는')} 뷰 ${facts.message.view}의 프라이머리였고, 그 뷰는 이미 지났습니다. 뷰 ${facts.view}에서는 ${facts.primary}만 순번을 붙일 수 있습니다.`,
     }),
     secondPrepare: (facts) => ({
       ...ask(facts),
       explanation:
-        '내 PREPARE도 세므로 일치하는 PREPARE가 2f = 2개입니다. 프라이머리의 PRE-PREPARE까지 레플리카 셋이 동의했으므로 prepared 상태입니다.',
+        '내 것까지 합치면 일치하는 PREPARE가 2f = 2개입니다. 프라이머리의 PRE-PREPARE까지 레플리카 셋이 동의했으므로 prepared 상태입니다.',
     }),
     primaryPrepare: (facts) => ({
       ...ask(facts),
@@ -101,7 +102,7 @@ export const pbftQuiz: typeof text.value = {
     thirdCommit: (facts) => ({
       ...ask(facts),
       explanation:
-        '내 것과 프라이머리의 것까지 COMMIT이 2f + 1 = 3개입니다. 적어도 두 정상 레플리카가 prepared 상태이므로, 뷰가 바뀌어도 이 요청의 순번은 유지됩니다.',
+        '나와 프라이머리의 COMMIT까지 합치면 2f + 1 = 3개입니다. 정상 레플리카가 적어도 둘은 prepared 상태이므로, 뷰가 바뀌어도 이 요청의 순번은 유지됩니다.',
     }),
     firstViewChange: (facts) => ({
       ...ask(facts),

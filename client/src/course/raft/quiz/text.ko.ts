@@ -14,7 +14,7 @@ function ask({ from, request, currentTerm, votedFor, role }: RaftSituation): Pro
   ];
   if (request.kind === 'RequestVote')
     return {
-      message: `후보 ${josa(from, '이/가')} 임기 ${request.term}의 투표를 요청합니다(RequestVote).`,
+      message: `후보 ${josa(from, '이/가')} 임기 ${request.term}의 선거에서 표를 달라고 요청합니다(RequestVote).`,
       state,
       choices: { yes: `${from}에게 투표하기`, no: '투표하지 않기' },
     };
@@ -47,7 +47,7 @@ export const raftQuiz: typeof text.value = {
     },
     logMatching: {
       statement:
-        '리더가 보낸 엔트리는, 그 바로 앞 엔트리와 인덱스와 임기가 같은 엔트리가 내 로그에 있을 때만 수락합니다.',
+        '리더는 새 엔트리와 함께 바로 앞 엔트리의 인덱스와 임기를 보냅니다. 내 로그에 그 엔트리가 있을 때만 수락합니다.',
       source: 'Raft 논문 5.3절',
     },
     electionRestriction: {
@@ -67,7 +67,7 @@ export const raftQuiz: typeof text.value = {
     }),
     votedAlready: (facts) => ({
       ...ask(facts),
-      explanation: `표는 임기마다 하나이고, 이미 ${facts.votedFor}에게 주었습니다. 또 투표하면 ${facts.from}도 같은 임기의 리더가 될 수 있습니다.`,
+      explanation: `한 임기에는 한 표뿐인데, 이미 ${facts.votedFor}에게 투표했습니다. 또 투표하면 ${facts.from}도 같은 임기의 리더가 될 수 있습니다.`,
     }),
     otherWon: (facts) => ({
       ...ask(facts),
@@ -75,7 +75,7 @@ export const raftQuiz: typeof text.value = {
     }),
     leaderStepsDown: (facts) => ({
       ...ask(facts),
-      explanation: `${facts.from}의 임기가 더 높으므로 리더에서 물러나, 다른 팔로워처럼 투표합니다.`,
+      explanation: `${facts.from}의 임기가 더 높으므로 나는 리더에서 물러나 다른 팔로워처럼 투표합니다.`,
     }),
     lateRequest: (facts) => ({
       ...ask(facts),
@@ -91,7 +91,7 @@ export const raftQuiz: typeof text.value = {
     }),
     newerLog: (facts) => ({
       ...ask(facts),
-      explanation: `내 로그가 더 길지만 ${facts.from}의 마지막 엔트리 임기가 더 높습니다. 길이보다 임기를 먼저 비교합니다. 내 로그의 끝부분은 커밋된 적이 없습니다.`,
+      explanation: `길이는 내 로그가 더 길지만, 마지막 엔트리의 임기는 ${facts.from} 쪽이 더 높습니다. 길이보다 임기를 먼저 비교합니다. 내 로그의 끝부분은 커밋된 적이 없습니다.`,
     }),
     shorterLog: (facts) => ({
       ...ask(facts),
@@ -107,7 +107,7 @@ export const raftQuiz: typeof text.value = {
     }),
     missingEntry: (facts) => ({
       ...ask(facts),
-      explanation: `바로 앞 엔트리가 내 로그에 없습니다. 로그에는 빈칸이 있을 수 없으므로 ${josa(facts.from, '이/가')} 둘 다 다시 보냅니다.`,
+      explanation: `바로 앞 엔트리가 내 로그에 없습니다. 로그에는 빈칸이 있을 수 없으므로 ${josa(facts.from, '이/가')} 빠진 엔트리부터 다시 보냅니다.`,
     }),
     previousEntryMismatch: (facts) => ({
       ...ask(facts),

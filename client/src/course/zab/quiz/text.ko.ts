@@ -12,7 +12,7 @@ function askEpoch({ from, epoch, acceptedEpoch, lastZxid }: EpochSituation): Pro
   return {
     message: `예비 리더 ${josa(from, '이/가')} 에포크 ${epoch}의 NEWEPOCH를 보냈습니다.`,
     state: [
-      `리더와 연결이 끊겨 지금은 ${josa(from, '을/를')} 따르고 있습니다.`,
+      `이전 리더와 연결이 끊겨 지금은 ${josa(from, '을/를')} 따르고 있습니다.`,
       `마지막으로 수락한 에포크는 ${acceptedEpoch}입니다.`,
       `마지막 트랜잭션의 zxid는 ${lastZxid}입니다.`,
     ],
@@ -65,7 +65,7 @@ function askCommit({ from, epoch, zxid, ackedBy }: AckSituation): Prompt {
 const paper = 'Zab 논문(DSN 2011) IV절';
 
 export const zabQuiz: typeof text.value = {
-  task: 'ZAB 노드 5개 중 하나를 맡았습니다. 문제마다 새 클러스터입니다. ZAB라면 어떻게 할까요?',
+  task: 'ZAB 노드 5개 중 하나를 맡았습니다. 문제마다 클러스터를 새로 시작합니다. ZAB라면 어떻게 할까요?',
   glossaryTitle: '에포크, zxid, DIFF, TRUNC, SNAP이란?',
   glossary: [
     '리더마다 에포크(epoch)가 다릅니다. 예비 리더가 디스커버리 단계에서 NEWEPOCH로 새 에포크를 제안합니다.',
@@ -75,7 +75,7 @@ export const zabQuiz: typeof text.value = {
   rules: {
     epoch: {
       statement:
-        '새 에포크는 마지막으로 수락한 에포크보다 클 때만 수락하고, 응답하기 전에 디스크에 기록합니다.',
+        '새 에포크는 마지막으로 수락한 에포크보다 높을 때만 수락하고, 응답하기 전에 디스크에 기록합니다.',
       source: `${paper}, 1단계`,
     },
     synchronization: {
@@ -89,22 +89,22 @@ export const zabQuiz: typeof text.value = {
       source: `${paper}, 3단계`,
     },
     commit: {
-      statement: '정족수가 저장한 제안을 zxid 순서대로 커밋합니다. 리더 자신도 정족수에 셉니다.',
+      statement: '정족수가 저장한 제안을 zxid 순서대로 커밋합니다. 정족수에는 리더 자신도 포함됩니다.',
       source: `${paper}, 3단계`,
     },
   },
   questions: {
     higherEpoch: (facts) => ({
       ...askEpoch(facts),
-      explanation: `에포크 ${josa(`${facts.epoch}`, '은/는')} ${facts.acceptedEpoch}보다 큽니다. 디스크에 기록하고 현재 에포크와 마지막 zxid로 응답합니다(ACK-E). 이제부터 그보다 작은 에포크는 모두 거절합니다.`,
+      explanation: `에포크 ${josa(`${facts.epoch}`, '은/는')} ${facts.acceptedEpoch}보다 높습니다. 디스크에 기록하고 현재 에포크와 마지막 zxid로 응답합니다(ACK-E). 이제부터 그보다 낮은 에포크는 모두 거절합니다.`,
     }),
     lowerEpoch: (facts) => ({
       ...askEpoch(facts),
-      explanation: `다른 예비 리더의 에포크 ${josa(`${facts.acceptedEpoch}`, '을/를')} 수락하면서 더 작은 에포크는 거절하기로 약속했습니다. 비교 기준은 마지막 zxid의 에포크가 아니라 수락한 에포크입니다.`,
+      explanation: `다른 예비 리더의 에포크 ${josa(`${facts.acceptedEpoch}`, '을/를')} 수락하면서 더 낮은 에포크는 거절하기로 약속했습니다. 비교 기준은 마지막 zxid의 에포크가 아니라 수락한 에포크입니다.`,
     }),
     pipelined: (facts) => ({
       ...askProposal(facts),
-      explanation: `현재 에포크의 바로 다음 zxid입니다. 리더는 여러 제안을 동시에 진행하므로 ${facts.lastZxid}의 커밋을 기다릴 필요가 없습니다.`,
+      explanation: `현재 에포크의 바로 다음 zxid입니다. 리더는 여러 제안을 동시에 진행하므로 ${josa(facts.lastZxid, '이/가')} 커밋될 때까지 기다릴 필요가 없습니다.`,
     }),
     oldEpoch: (facts) => ({
       ...askProposal(facts),
@@ -116,11 +116,11 @@ export const zabQuiz: typeof text.value = {
     }),
     diverged: (facts) => ({
       ...askSynchronization(facts),
-      explanation: `에포크 ${josa(`${facts.epoch}`, '이/가')} ${facts.lastZxid} 없이 시작되었으므로 그 트랜잭션은 커밋된 적이 없습니다. ${josa(facts.from, '은/는')} 먼저 그것을 잘라 낸 뒤에 빠진 트랜잭션을 받습니다.`,
+      explanation: `트랜잭션 ${josa(facts.lastZxid, '은/는')} 에포크 ${facts.epoch}의 시작 히스토리에 없으므로 커밋된 적이 없습니다. ${josa(facts.from, '은/는')} 먼저 그것을 잘라 낸 뒤에 빠진 트랜잭션을 받습니다.`,
     }),
     farBehind: (facts) => ({
       ...askSynchronization(facts),
-      explanation: `${facts.from}에게 필요한 ${josa(facts.lastZxid, '과/와')} ${facts.log[0]} 사이의 트랜잭션이 내 로그에 더는 없습니다. 그 결과는 스냅샷에만 있습니다.`,
+      explanation: `${facts.from}에게는 ${josa(facts.lastZxid, '과/와')} ${facts.log[0]} 사이의 트랜잭션이 필요한데, 내 로그에서는 이미 지웠습니다. 그 결과는 스냅샷에만 남아 있습니다.`,
     }),
     minority: (facts) => ({
       ...askCommit(facts),

@@ -30,10 +30,10 @@ export const logFamily: typeof logFamilyText.value = {
     'note:submitted': (me, d) =>
       `${me} 노드의 클라이언트가 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '을/를')} 보냈습니다.`,
     'note:committed': (me, d, name) =>
-      `${appendKoreanParticle(me, '이/가')} ${appendKoreanParticle(formatRangeFromFields(d, 'first', 'last', formatEntryRange), '을/를')} 커밋했습니다: 정족수만큼 복제되었습니다(${summarizeNames(getNodeNamesFromField(d, 'holders', name))}).`,
+      `${appendKoreanParticle(me, '이/가')} ${appendKoreanParticle(formatRangeFromFields(d, 'first', 'last', formatEntryRange), '을/를')} 커밋했습니다. 정족수(${summarizeNames(getNodeNamesFromField(d, 'holders', name))})가 저장했기 때문입니다.`,
     'note:read-by-lease': (me, d, name) => {
       const client = getNodeNameFromField(d, 'client', name);
-      return `${appendKoreanParticle(me, '이/가')} 정족수 확인 없이 리스로 ${client === me ? '자기 클라이언트' : client}의 읽기에 응답했습니다(${formatEventField(d, 'index')}번 엔트리 기준).`;
+      return `${appendKoreanParticle(me, '이/가')} 리스를 믿고, 정족수에 묻지 않은 채 ${client === me ? '자기 클라이언트' : client}의 읽기에 응답했습니다(${formatEventField(d, 'index')}번 엔트리 기준).`;
     },
   },
 };
@@ -49,21 +49,21 @@ export const log: typeof logText.value = {
   },
   unsupported: (role) => `${subject(role)} 정족수를 잃었습니다.`,
   staleWhy: (node, role, older, newer) =>
-    `${role} ${topic(node)} 아직 ${older}에 머물러 있어 ${appendKoreanParticle(newer, '을/를')} 모릅니다.`,
-  stuck: (value) => `${subject(`“${value}”`)} 이전 리더에서 멈춰 있습니다.`,
+    `${role} ${topic(node)} ${subject(newer)} 시작된 줄 모르고 아직 ${older}에 머물러 있습니다.`,
+  stuck: (value) => `이전 리더가 ${appendKoreanParticle(`“${value}”`, '을/를')} 처리하지 못합니다.`,
   stuckWhy: (node, newer) =>
-    `과반수가 ${appendKoreanParticle(newer, '으로/로')} 넘어가 ${topic(node)} 정족수를 채울 수 없습니다.`,
+    `과반수가 이미 ${appendKoreanParticle(newer, '으로/로')} 넘어갔으므로 ${topic(node)} 정족수를 채울 수 없습니다.`,
   catchingUp: (names) => `${topic(summarizeNames(names))} 아직 다른 노드를 따라잡지 못했습니다.`,
   caughtUp: (names, leader) =>
     `${subject(summarizeNames(names))} ${leader}의 로그를 따라잡았습니다. 사라진 명령은 없습니다.`,
   gaveWay: (node, older, newer) =>
-    `${appendKoreanParticle(older, '을/를')} 이끌던 ${topic(node)} 더 높은 ${appendKoreanParticle(newer, '을/를')} 보고 물러나 로그를 따라잡았습니다.`,
+    `${older}의 리더였던 ${topic(node)} ${subject(newer)} 시작된 것을 알고 물러난 뒤, 로그를 따라잡았습니다.`,
   orderWhy: (author, value, role) =>
-    `${subject(role)} ${author}의 “${value}” 바로 다음으로 순서를 정했습니다.`,
+    `${subject(role)} 이 명령을 ${author}의 “${value}” 바로 뒤에 놓았습니다.`,
   deduplicatedWhy: (value) => `다시 보낸 ${topic(`“${value}”`)} 한 번만 실행됩니다.`,
-  forwardedWhy: (author, leader) => `${author}–${leader} 링크가 끊겨 다른 노드가 대신 전달했습니다.`,
+  forwardedWhy: (author, leader) => `${author}–${leader} 링크가 끊겨 다른 노드가 중계했습니다.`,
   voting: (missing) =>
     missing > 0
-      ? `백업의 일치하는 PREPARE가 ${missing}개 더 필요합니다.`
-      : 'prepare가 끝나 COMMIT을 주고받습니다.',
+      ? `백업에게서 같은 내용의 PREPARE를 ${missing}개 더 받아야 합니다.`
+      : 'PREPARE가 충분히 모여 이제 COMMIT을 주고받습니다.',
 };
