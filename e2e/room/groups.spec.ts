@@ -153,6 +153,12 @@ test('students choose their table, and the projector follows the teacher to the 
   await press(teacher, 'End the activity');
   await teacher.getByRole('dialog').getByRole('button', { name: 'End the activity' }).click();
   await expect(latecomer.getByRole('heading')).toHaveText('You are in Group 5.');
+  await expect(projector.getByRole('heading', { name: 'Scan to join' })).toBeVisible();
+  // No group has finished the first round, so its answer was hidden until the end.
+  await press(teacher, 'Compare results');
+  await expect(projector.locator('.class-prediction')).toHaveText([/0$/, /✓ correct 3$/, /0$/]);
+  await press(teacher, '← Lobby');
+  await expect(projector.getByRole('heading', { name: 'Scan to join' })).toBeVisible();
   const csv = await readDownload(teacher, () => press(teacher, 'Save the class record'));
   expect(csv).toMatch(/,5,".*","The term of the last entry",true,,3,/);
   await press(teacher, 'Work in groups…');
@@ -161,7 +167,7 @@ test('students choose their table, and the projector follows the teacher to the 
   await expect(teacher.getByRole('button', { name: 'Teach a lesson…' })).toBeVisible();
 });
 
-test('the projector shows a run’s final picture after the group has moved on @full', async ({
+test('the projector shows a run’s final picture after the activity has ended @full', async ({
   context,
   server,
 }) => {
@@ -191,6 +197,9 @@ test('the projector shows a run’s final picture after the group has moved on @
   await group.proceed(/Next round/);
   await expect(group.pageOf().locator('.lab')).toHaveAttribute('data-round', '3');
 
+  await press(teacher, 'End the activity');
+  await teacher.getByRole('dialog').getByRole('button', { name: 'End the activity' }).click();
+  await teacher.getByRole('button', { name: 'Teach a lesson…' }).waitFor();
   await teacher.reload();
   await press(teacher, 'Compare results');
   await press(teacher, 'Round 2');

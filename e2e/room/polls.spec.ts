@@ -133,12 +133,12 @@ test('a late joiner sees that participation is recorded, and the record survives
 }) => {
   const host = getItemOrThrow(await openRoom(context, server.url, ['kim']), 0);
   const { page } = host;
-  await chooseFromTopBarMenu(page, 'Record who takes part');
+  await page.getByRole('checkbox', { name: 'Record who takes part' }).click();
   await chooseFromTopBarMenu(page, 'New poll…');
   await press(page, 'Which word is on the projector?');
   const late = await openTab(context, `${server.url}/?room=${(await host.room()).code}&name=민지`);
   await late.page.setViewportSize(phone);
-  await expect(late.page.getByText('The teacher records who answers')).toBeInViewport();
+  await expect(late.page.getByText('The teacher records who takes part')).toBeInViewport();
   await late.page.locator('.answer-list button').first().click();
   await expect(page.getByText('1 of 1 answered')).toBeVisible();
   await press(page, 'Close and reveal');

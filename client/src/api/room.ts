@@ -44,7 +44,7 @@ export type ProjectorOverlay = 'code' | 'evidence';
 /** The panel that the host or a co-host has selected, which the projector views show beside the cluster. */
 export type ProjectorPanel = {
   readonly name: string;
-  /** The group's number, the question's number or the picture that a page about the groups shows. Null for other panels. */
+  /** The number of the group that is shown, or the encoded slide of the results. Null for other panels. */
   readonly data: string | null;
 };
 
@@ -135,8 +135,8 @@ export type RoomInfo = {
   readonly canControl: boolean;
   readonly studentPermissions: StudentPermissions;
   /**
-   * Null unless the teachers' pages record who answers. `exempt` is the serial number of the poll or group activity that
-   * was under way when recording began. It is not recorded, because students may have answered before the notice.
+   * Null unless the teachers' pages record who takes part. `exempt` is the serial number of the poll or group activity that
+   * was under way when recording began. Its answers are not counted, because students may have answered before the notice.
    */
   readonly participation: { readonly exempt: number | null } | null;
   /** The values that students can submit with one tap, or null if the host has set none. */

@@ -46,6 +46,8 @@ type SlotProps = {
   aboveLobby: NoProps;
   /** Takes the place of the lobby on a page that has no room. */
   standaloneSetup: NoProps;
+  /** Content shown at the end of the lobby's list of participants or groups. */
+  belowParticipants: NoProps;
   /** Content shown above the lobby's panel that starts a protocol. */
   aboveStart: NoProps;
   /** Extra options shown below the lobby's protocol selector. */

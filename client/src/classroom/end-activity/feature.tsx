@@ -1,5 +1,6 @@
 import { computed } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
+import type { RoomSignals } from '../../room/index.js';
 import { useIsLarge } from '../../ui/hooks/media-queries.js';
 import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
 import type { Feature } from '../../workbench/feature.js';
@@ -8,6 +9,7 @@ import { canManageRoom, getAssignment, isStudyGroup } from '../../workbench/stor
 import { getTimeline } from '../../workbench/stores/timeline.js';
 import { hasFinished } from '../groups/activity.js';
 import { EndActivityDialog } from '../groups/overview/dialogs.js';
+import { findComparedActivity } from '../groups/results/comparison.js';
 import { groupsText } from '../groups/text.js';
 import { latestTeachingSession } from '../lesson/actions.js';
 import { leaveLesson } from '../lesson/teaching-session.js';
@@ -19,12 +21,16 @@ export const activityEnd: Feature = {
     roomButtons: () => <EndButton />,
     dialog: ({ room }, { name }) =>
       name === 'end-activity' &&
-      !isStudyGroup(room) && (
-        <EndActivityDialog warning={groupsText.value.endUnfinished} action={endActivity} />
-      ),
+      !isStudyGroup(room) && <EndActivityDialog warning={describeEnd(room)} action={endActivity} />,
     background: ({ room }) => room !== null && <ReturnToLobby />,
   },
 };
+
+function describeEnd(room: RoomSignals | null): string {
+  const text = groupsText.value;
+  if (getAssignment(room)?.activity.kind === 'protocol') return text.endClusters;
+  return findComparedActivity(room) ? `${text.endUnfinished} ${text.endKeepsResults}` : text.endUnfinished;
+}
 
 function EndButton() {
   const { end, endShort } = groupsText.value;

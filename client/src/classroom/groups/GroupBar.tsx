@@ -114,6 +114,7 @@ function Diagnosis({ group: { number, isCalling }, assignment }: Props) {
       <p>
         <strong>{status.headline}</strong>
         {status.detail && ` · ${status.detail}`}
+        {status.remedy && ` · ${status.remedy}`}
       </p>
       {isCalling && <ActionButton action={toggleCall} />}
     </Notice>

@@ -81,11 +81,12 @@ export const compareResults: Action = {
   label: () => groupsText.value.compare,
   kind: () => 'main',
   isAvailable: ({ room }) => getAssignment(room)?.activity.kind !== 'protocol',
-  perform: (stores) => showGroupPage(stores, { name: 'results', number: 1 }),
+  perform: (stores) => showGroupPage(stores, { name: 'results' }),
 };
 
+/** Returns to the overview or, once the activity has ended, to the lobby. */
 export const showOverview: Action = {
-  label: () => `← ${groupsText.value.allGroups}`,
+  label: ({ room }) => `← ${groupsText.value[getAssignment(room) === null ? 'lobby' : 'allGroups']}`,
   isAvailable: ({ room }) => isTeacher(room),
   perform: (stores) => showGroupPage(stores, null),
 };

@@ -31,10 +31,11 @@ import { GroupLabsCard, GroupLobby } from './lobby/GroupLobby.js';
 import { SeatingPanel } from './lobby/SeatingPanel.js';
 import { EndActivityDialog, MoveGroupsDialog } from './overview/dialogs.js';
 import { Overview } from './overview/Overview.js';
-import { FinalPicturePage, PictureReporter } from './results/FinalPicture.js';
+import { PictureReporter } from './results/FinalPicture.js';
 import { ResultsPage } from './results/ResultsPage.js';
 import { followGroupResults } from './results/record-results.js';
 import { loadQuestions } from './results/results.js';
+import { decodeSlide, SlidePage } from './results/Slide.js';
 import {
   ClaimPrompt,
   EmptyDiskNotice,
@@ -120,11 +121,17 @@ function isSupervising({ room }: Stores<'room'>): boolean {
 function renderPage(stores: Stores): JSX.Element | false {
   const { cluster, room, navigation } = stores;
   const info = getRoomInfo(room);
-  if (!info?.groupWork || isRunActive(cluster) || info.lesson !== null || info.poll !== null) return false;
+  if (info === null || isRunActive(cluster) || info.lesson !== null || info.poll !== null) return false;
+  const page = navigation.groupPage.value;
+  // The results outlast the activity and the groups.
+  if (page?.name === 'results') return <ResultsPage page={page} />;
+  const slide =
+    isSpectator(room) && info.projectorPanel?.name === 'results' && decodeSlide(info.projectorPanel.data);
+  if (slide) return <SlidePage slide={slide} />;
+  if (info.groupWork === null) return false;
   const { groupWork: work, group } = info;
   const { assignment } = work;
   if (isSeatInQuestion(stores, work)) return <SeatQuestion work={work} />;
-  const page = navigation.groupPage.value;
   if (assignment === null) {
     const showsTables = page?.name === 'setup' || !canManageRoom(room) || isStudyGroup(room);
     return showsTables && !navigation.isProjector && <GroupLobby work={work} />;
@@ -132,12 +139,6 @@ function renderPage(stores: Stores): JSX.Element | false {
   if (group !== null) return assignment.activity.kind === 'protocol' && <StoppedCluster />;
   if (!isSupervising(stores))
     return isStudyGroup(room) ? <SeatWait work={work} /> : <GroupLobby work={work} />;
-  if (page?.name === 'picture')
-    return <FinalPicturePage activity={assignment.activity} round={page.number} picture={page.picture} />;
-  if (page?.name === 'results' || page?.name === 'answer')
-    return (
-      <ResultsPage activity={assignment.activity} shown={page.number} isRevealed={page.name === 'answer'} />
-    );
   return <Overview assignment={assignment} />;
 }
 
@@ -151,6 +152,8 @@ function Supervision() {
     [stores.room, isRecording],
   );
   const { serial, activity } = getAssignment(stores.room) ?? {};
-  useEffect(() => stores.commands.actInBackground(() => loadQuestions(activity)), [serial]);
+  useEffect(() => {
+    if (isRecording) stores.commands.actInBackground(() => loadQuestions(activity));
+  }, [serial, isRecording]);
   return null;
 }

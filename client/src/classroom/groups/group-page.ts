@@ -36,10 +36,7 @@ export function followGroupPage(stores: PageStores): () => void {
     const [only] = isStudyGroup(room) ? getGroups(room) : [];
     if (only !== undefined) return { name: 'group', number: only.number };
     const { name, data } = getRoomInfo(room)?.projectorPanel ?? {};
-    const [first, ...rest] = data?.split(' ') ?? [];
-    const number = Number(first);
-    if (name === 'picture') return { name, number, picture: rest.join(' ') };
-    if (name === 'results' || name === 'answer') return { name, number };
+    const number = Number(data);
     return name === 'group' && getGroups(room).some((group) => group.number === number)
       ? { name, number }
       : null;

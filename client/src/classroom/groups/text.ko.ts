@@ -8,6 +8,7 @@ export const groups: typeof groupsText.value = {
   round: (number) => `${number}라운드`,
   step: (number) => `장면 ${number}`,
   allGroups: '전체 그룹',
+  lobby: '로비',
   pauseAll: '모두 일시정지',
   resumeAll: '모두 재개',
   lookUp: '앞을 봐 주세요.',
@@ -18,8 +19,9 @@ export const groups: typeof groupsText.value = {
   end: '활동 끝내기',
   endShort: '끝내기',
   endTitle: '모두 로비로 돌아갑니다. 응답과 결과는 수업 기록에 남습니다.',
-  endUnfinished:
-    '아직 끝내지 못한 그룹이 있습니다. 지금까지의 결과는 수업 기록에 남지만, 이어서 할 수는 없습니다.',
+  endUnfinished: '아직 진행 중인 그룹이 있습니다. 활동을 끝내면 모든 그룹이 멈추고 로비로 돌아갑니다.',
+  endKeepsResults: '지금까지의 결과는 로비에서도 비교할 수 있습니다.',
+  endClusters: '모든 그룹의 클러스터가 멈추고 로그가 지워지며, 모두 로비로 돌아갑니다.',
   endWarning:
     '모두 새 Raft 클러스터로 돌아갑니다. 같은 실습을 다시 시작하면 해결한 라운드는 그대로 남아 있습니다.',
   call: '선생님 호출',
@@ -38,7 +40,8 @@ export const groups: typeof groupsText.value = {
 
 export const groupLobby: typeof groupLobbyText.value = {
   cardTitle: '그룹 실습',
-  cardIntro: '그룹마다 클러스터를 돌리며 직접 고장 내 봅니다. 막힌 그룹은 한눈에 보입니다.',
+  cardIntro: '그룹마다 클러스터를 돌리며 직접 고장 내 봅니다. 도움이 필요한 그룹은 바로 보입니다.',
+  latest: (title) => `“${title}” 활동이 끝났습니다. 결과를 함께 살펴보세요.`,
   formGroups: '그룹으로 나누기…',
   back: '뒤로',
   chooseActivity: '실습 고르기',
@@ -102,7 +105,9 @@ function formatDuration(ms: number): string {
 }
 
 function subject(names: readonly string[]): string {
-  return appendKoreanParticle(names.join(', '), '이/가');
+  const [first = '', second] = names;
+  const list = names.length === 2 ? `${appendKoreanParticle(first, '과/와')} ${second}` : names.join(', ');
+  return appendKoreanParticle(list, '이/가');
 }
 
 export const groupStatus: typeof groupStatusText.value = {
@@ -171,17 +176,15 @@ export const groupStatus: typeof groupStatusText.value = {
 };
 
 export const groupResults: typeof groupResultsText.value = {
-  showPicture: '그림 띄우기',
+  showPicture: '그림 보여 주기',
   malformedPicture: '이 그림은 표시할 수 없습니다.',
-  doubtful: '확인 필요: 내보낸 그룹원 있음',
+  doubtful: '내보낸 학생이 있던 그룹이라 결과가 정확하지 않을 수 있습니다',
   predictions: '전체 예측',
   brokenBy: (count) => `${count}명이 어긴 규칙:`,
   byGroup: '그룹별 결과',
   reveal: '정답 공개',
-  hasOutcome: '결과 공개 전',
+  hasOutcome: '정답을 공개하면 결과가 보입니다',
   correct: '정답',
-  wordedFor: (group) => `그룹 ${group}의 질문 기준`,
-  revealed: '정답 확인함',
-  noOutcome: '아직 결과 없음',
-  noQuestion: '아직 질문까지 진행한 그룹이 없습니다.',
+  noOutcome: '결과 없음',
+  noQuestion: '아직 질문에 답한 그룹이 없습니다.',
 };

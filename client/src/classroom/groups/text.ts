@@ -8,6 +8,7 @@ export const groupsText = defineText('groups', {
   round: (number: number) => `Round ${number}`,
   step: (number: number) => `Step ${number}`,
   allGroups: 'All groups',
+  lobby: 'Lobby',
   pauseAll: 'Pause all',
   resumeAll: 'Resume all',
   lookUp: 'Please look up.',
@@ -18,8 +19,9 @@ export const groupsText = defineText('groups', {
   end: 'End the activity',
   endShort: 'End',
   endTitle: 'Returns the whole class to the lobby. Answers and results stay in the class record.',
-  endUnfinished:
-    'Not every group has finished. Their results so far stay in the class record, but they cannot continue.',
+  endUnfinished: 'Some groups have not finished. Every group stops, and the class returns to the lobby.',
+  endKeepsResults: 'You can still compare the results from there.',
+  endClusters: 'Every group’s cluster stops and loses its logs, and the class returns to the lobby.',
   endWarning:
     'Everyone returns to a new Raft cluster. If you start the same lab again, its solved rounds are kept.',
   call: 'Call the teacher',
@@ -39,6 +41,7 @@ export const groupsText = defineText('groups', {
 export const groupLobbyText = defineText('groupLobby', {
   cardTitle: 'Group labs',
   cardIntro: 'Each group runs its own cluster, and tries to break it. You see who needs help.',
+  latest: (title: string) => `“${title}” has ended. Its results are ready to discuss.`,
   formGroups: 'Work in groups…',
   back: 'Back',
   chooseActivity: 'Choose a lab',
@@ -181,8 +184,6 @@ export const groupResultsText = defineText('groupResults', {
   reveal: 'Reveal the answer',
   hasOutcome: 'Outcome hidden',
   correct: 'correct',
-  wordedFor: (group: number) => `as asked in Group ${group}`,
-  revealed: 'Has seen the answer',
-  noOutcome: 'No outcome yet',
-  noQuestion: 'No group has reached a question yet.',
+  noOutcome: 'No outcome',
+  noQuestion: 'No group has answered a question yet.',
 });

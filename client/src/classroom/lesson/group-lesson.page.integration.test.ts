@@ -171,9 +171,9 @@ describe('the teacher', () => {
     };
     await group.next();
     await restart(group);
-    expect(readResults()).toMatchObject([{ counts: [3, 0, 0, 0], outcome: { isSolved: true } }]);
+    expect(readResults()).toMatchObject([{ counts: [3, 0, 0, 0], hasSeenAnswer: true }]);
     await group.settle(groups.moveTo(1));
-    expect(readResults()).toMatchObject([{ counts: [3, 0, 0, 0], outcome: null }]);
+    expect(readResults()).toMatchObject([{ counts: [3, 0, 0, 0], hasSeenAnswer: false }]);
   });
 
   it('reopens a question by moving the groups back to it', async () => {

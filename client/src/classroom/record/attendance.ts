@@ -1,12 +1,21 @@
-import type { GroupInfo, RoomInfo } from '../../api/types.js';
+import type { GroupInfo, RoomInfo, TabInfo } from '../../api/types.js';
 import type { RoomSignals } from '../../room/index.js';
-import { type ClassInfo, type ClassRecord, findOrAppend, followRoom, updateRecord } from './record.js';
+import {
+  type ClassInfo,
+  type ClassRecord,
+  findOrAppend,
+  followRoom,
+  type RecordChoice,
+  updateRecord,
+} from './record.js';
 
-/** Who is in a room, and who has answered if the teacher records that. It contains no choices. */
+/** Who is in a room, and who is present and has answered if the teacher records that. It contains no choices. */
 export type Attendance = Pick<RoomInfo, 'replaced'> & {
   readonly roomCode: string;
   readonly members: readonly { readonly id: string; readonly name: string }[];
   readonly removed: readonly string[];
+  /** The students whose tabs are open. Empty unless the teacher records who takes part. */
+  readonly present: readonly string[];
   readonly activity: {
     readonly kind: 'polls' | 'labs';
     readonly serial: number;
@@ -30,8 +39,13 @@ function getAttendance(room: ClassInfo, groups: readonly GroupInfo[]): Attendanc
     members: room.tabs.flatMap(({ id, name, replacedBy }) => (replacedBy ? [] : { id, name })),
     replaced: room.replaced,
     removed: room.removed.map(({ id }) => id),
+    present: room.participation === null ? [] : room.tabs.filter(isPresentStudent).map(({ id }) => id),
     activity: isRecorded ? activity : null,
   };
+}
+
+function isPresentStudent({ presence, host, coHost, watching, holder }: TabInfo): boolean {
+  return presence === 'here' && !(host || coHost || watching || holder);
 }
 
 function getActivity({ groupWork, poll }: ClassInfo, groups: readonly GroupInfo[]): Attendance['activity'] {
@@ -46,11 +60,30 @@ function getActivity({ groupWork, poll }: ClassInfo, groups: readonly GroupInfo[
   return { kind: 'labs', serial: groupWork.assignment.serial, respondents };
 }
 
-/** Counts the new respondents, and applies new keys, names and removals. Repeating a call has no effect. */
+/**
+ * Counts the new respondents, lists the students who are present, and applies new keys, names and removals. Repeating a
+ * call has no effect.
+ */
 export function recordAttendance(attendance: Attendance): void {
-  updateRecord(attendance.roomCode, attendance.activity?.serial ?? null, (record) => {
+  const { activity, present } = attendance;
+  updateStudents(attendance, activity?.serial ?? 'latest', (record) => countRespondents(record, attendance));
+  // The activity may be left over from an earlier day, whose record must not list today's students.
+  if (present.length > 0)
+    updateStudents(attendance, 'today', (record) => enrolStudents(record, attendance, present));
+}
+
+function updateStudents(
+  attendance: Attendance,
+  which: RecordChoice,
+  update: (record: ClassRecord) => void,
+): void {
+  updateRecord(attendance.roomCode, which, (record) => {
     for (const { node, by } of attendance.replaced) replaceKey(record, node, by);
-    countRespondents(record, attendance);
+    for (const student of record.participation.students) {
+      const member = attendance.members.find(({ id }) => id === student.id);
+      if (member !== undefined) Object.assign(student, { name: member.name, isDoubtful: false });
+    }
+    update(record);
     markDoubtful(record, attendance.removed);
     // Sorting by name hides the order in which the answers arrived.
     record.participation.students = record.participation.students
@@ -79,27 +112,24 @@ function replaceKey({ activities, participation }: ClassRecord, former: string, 
   students.splice(students.indexOf(duplicate), 1);
 }
 
-function countRespondents({ participation }: ClassRecord, { members, activity }: Attendance): void {
-  const { students } = participation;
-  for (const student of students) {
-    const member = members.find(({ id }) => id === student.id);
-    if (member !== undefined) Object.assign(student, { name: member.name, isDoubtful: false });
-  }
-  if (activity === null) return;
-  const { kind, serial, respondents } = activity;
+/** Returns the entries of these members, and first adds those that the record lacks. */
+function enrolStudents({ participation }: ClassRecord, { members }: Attendance, ids: readonly string[]) {
+  const blank = { polls: 0, labs: 0, isCounted: false, isDoubtful: false };
+  return members
+    .filter(({ id }) => ids.includes(id))
+    .map((member) => findOrAppend(participation.students, 'id', { ...member, ...blank }));
+}
+
+function countRespondents(record: ClassRecord, attendance: Attendance): void {
+  if (attendance.activity === null) return;
+  const { participation } = record;
+  const { kind, serial, respondents } = attendance.activity;
   if (serial !== participation.latest?.serial) {
     participation.latest = { serial, kind };
     participation[kind] += 1;
-    for (const student of students) student.isCounted = false;
+    for (const student of participation.students) student.isCounted = false;
   }
-  for (const member of members.filter(({ id }) => respondents.includes(id))) {
-    const student = findOrAppend(students, 'id', {
-      ...member,
-      polls: 0,
-      labs: 0,
-      isCounted: false,
-      isDoubtful: false,
-    });
+  for (const student of enrolStudents(record, attendance, respondents)) {
     if (!student.isCounted) student[kind] += 1;
     student.isCounted = true;
   }

@@ -1,9 +1,9 @@
 import { useEffect } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
 import { Notice } from '../../ui/Notice.js';
-import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
+import { type Action, ActionButton, controlRoom, performAction } from '../../workbench/actions/action.js';
 import type { Feature } from '../../workbench/feature.js';
-import { useRoom } from '../../workbench/stores/index.js';
+import { type Stores, useRoom, useStores } from '../../workbench/stores/index.js';
 import { canManageRoom, getRoomInfo, isStudyGroup, requireRoom } from '../../workbench/stores/room.js';
 import { hasActivity } from '../lobby/room-activity.js';
 import { followAttendance } from './attendance.js';
@@ -24,9 +24,11 @@ const toggleParticipation: Action = {
 export const classRecord: Feature = {
   slots: {
     notices: ({ room, navigation }) => !navigation.isProjector && canManageRoom(room) && <StorageNotice />,
-    belowTopBar: ({ room, navigation }) =>
-      !navigation.isProjector &&
-      getRoomInfo(room)?.participation != null && (
+    belowParticipants: (stores) => hasCheckbox(stores) && <ParticipationCheckbox />,
+    belowTopBar: (stores) =>
+      !stores.navigation.isProjector &&
+      !hasCheckbox(stores) &&
+      getRoomInfo(stores.room)?.participation != null && (
         <p class="participation-notice" role="status">
           {recordText.value.participationNotice}
         </p>
@@ -34,17 +36,37 @@ export const classRecord: Feature = {
     background: ({ room }) => canManageRoom(room) && <AttendanceRecorder />,
     roomButtons: ({ room }) =>
       canManageRoom(room) && !hasActivity(room) && <ActionButton action={saveRecord} />,
-    menuItems: ({ room }) =>
-      canManageRoom(room) && (
+    menuItems: (stores) =>
+      canManageRoom(stores.room) && (
         <>
-          <ActionButton action={toggleParticipation} />
-          {hasActivity(room) && <ActionButton action={saveRecord} />}
+          {!hasCheckbox(stores) && <ActionButton action={toggleParticipation} />}
+          {hasActivity(stores.room) && <ActionButton action={saveRecord} />}
         </>
       ),
   },
   unsavedData: ({ room }) =>
     listRecords(getRoomInfo(room)?.code).some(({ isSaved }) => !isSaved) ? [saveRecord] : [],
 };
+
+/** Returns whether this is a teacher's page between activities, whose lobby offers to record who takes part. */
+function hasCheckbox({ room }: Stores): boolean {
+  return canManageRoom(room) && !isStudyGroup(room) && !hasActivity(room);
+}
+
+function ParticipationCheckbox() {
+  const stores = useStores();
+  const text = recordText.value;
+  return (
+    <label class="participation-choice">
+      <input
+        type="checkbox"
+        checked={getRoomInfo(stores.room)?.participation != null}
+        onChange={() => performAction(toggleParticipation, stores)}
+      />
+      <strong>{text.recordParticipation}</strong> <small class="muted">{text.recordParticipationTitle}</small>
+    </label>
+  );
+}
 
 function AttendanceRecorder() {
   const room = useRoom();

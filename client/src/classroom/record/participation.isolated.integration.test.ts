@@ -50,15 +50,19 @@ async function openRecordedRoom(tabs: number) {
   return sim;
 }
 
-test('records only the polls that open while the students see the notice', async () => {
-  const sim = createSimulatedRoom(3, 1);
-  await ask(sim, [1, 2]);
-  await sim.waitFor(sim.host.quorate.recordParticipation(true));
-  record(sim);
+test('lists those present at once, and counts only the polls that open while they see the notice', async () => {
+  const sim = createSimulatedRoom(4, 1);
+  await ask(sim, [1, 2, 3]);
   expect(storage.size).toBe(0);
-  expect(await ask(sim, [1])).toEqual({ 1: '1,1,0,0,false' });
+  sim.tab(3).close();
+  sim.openWatcher();
+  await sim.waitFor(sim.host.quorate.recordParticipation(true));
+  expect(record(sim)).toEqual({ 1: '0,0,0,0,false', 2: '0,0,0,0,false' });
+  const counted = { 1: '1,1,0,0,false', 2: '0,1,0,0,false' };
+  expect(await ask(sim, [1])).toEqual(counted);
   await sim.waitFor(sim.host.quorate.recordParticipation(false));
-  expect(await ask(sim, [1, 2])).toEqual({ 1: '1,1,0,0,false' });
+  sim.tab(3).open();
+  expect(await ask(sim, [1, 2])).toEqual(counted);
 });
 
 test('counts each answer once across the host’s reload, and keeps the row of a removed tab', async () => {
@@ -84,7 +88,11 @@ test('the host records a co-host’s poll in a large room', async () => {
   const sim = await openRecordedRoom(14);
   await sim.waitFor(sim.host.quorate.members.appoint(sim.tab(1).id));
   sim.advance(1_000);
-  expect(await ask(sim, [5, 13], { owner: sim.tab(1) })).toEqual({ 5: '1,1,0,0,false', 13: '1,1,0,0,false' });
+  expect(await ask(sim, [5, 13], { owner: sim.tab(1) })).toMatchObject({
+    5: '1,1,0,0,false',
+    6: '0,1,0,0,false',
+    13: '1,1,0,0,false',
+  });
 });
 
 test('counts a lab once for each member who made a prediction', async () => {
@@ -92,7 +100,7 @@ test('counts a lab once for each member who made a prediction', async () => {
   await startGroups(sim, 3, { kind: 'lab', id: 'crash-raft' });
   for (const question of ['first', 'second']) {
     await sim.waitFor(sim.tab(2).quorate.groups.answer(question, 'yes'));
-    expect(record(sim)).toEqual({ 2: '0,0,1,1,false' });
+    expect(record(sim)).toEqual({ 1: '0,0,0,1,false', 2: '0,0,1,1,false', 3: '0,0,0,1,false' });
   }
 });
 
@@ -104,8 +112,8 @@ test('a student who takes their seat back with a new key is one student', async 
     await sim.waitFor(sim.tab(2).quorate.groups.answer(question, 'yes'));
     record(sim);
     await returnWithoutStorage(sim, sim.tab(2));
-    expect(record(sim)).toEqual({ 2: '1,1,1,1,false' });
-    expect(formatRecords(undefined)).toHaveLength(2);
+    expect(record(sim)).toMatchObject({ 2: '1,1,1,1,false' });
+    expect(formatRecords(undefined)).toHaveLength(4);
   }
 });
 
@@ -130,6 +138,7 @@ function answeredBy(names: readonly string[], serial = 1): Attendance {
     members,
     replaced: [],
     removed: [],
+    present: [],
     activity: { kind: 'polls', serial, respondents: names },
   };
 }
@@ -143,6 +152,18 @@ test('starts a record on each day without counting the previous day’s poll, an
   expect(formatRecords('room').slice(1)).toEqual([
     expect.stringMatching(/^"2026-03-02".*"민지",1,1,0,0,false$/),
     expect.stringMatching(/^"2026-03-06".*"'=1\+1",1,1,0,0,false$/),
+  ]);
+});
+
+test('lists today’s students in today’s record, although the previous day’s poll is still open', () => {
+  vi.setSystemTime(new Date(2026, 2, 2));
+  recordAttendance(answeredBy(['Ada']));
+  vi.setSystemTime(new Date(2026, 2, 6));
+  const today = { ...answeredBy(['Ada']), members: answeredBy(['Ada', 'Jun']).members, present: ['Jun'] };
+  for (const attendance of [today, today]) recordAttendance(attendance);
+  expect(formatRecords('room').slice(1)).toEqual([
+    expect.stringMatching(/^"2026-03-02".*"Ada",1,1,0,0,false$/),
+    expect.stringMatching(/^"2026-03-06".*"Jun",0,0,0,0,false$/),
   ]);
 });
 

@@ -39,7 +39,13 @@ export function recordPollResult(
   const { first = null, last = [] } = counts ?? {};
   const tallies = [{ group: null, first: first && [...first], last: [...last], isDoubtful: false }];
   updateRecord(roomCode, serial, ({ activities }) => {
-    const activity = findOrAppend(activities, 'serial', { serial, title: lesson, seats: [], questions: [] });
+    const activity = findOrAppend(activities, 'serial', {
+      serial,
+      title: lesson,
+      lab: null,
+      seats: [],
+      questions: [],
+    });
     activity.questions = [
       { round: null, question, choices: [...choices], correctChoice, tallies, mistakes: [], runs: [] },
     ];

@@ -50,6 +50,8 @@ const QuestionSchema = v.object({
 const ActivitySchema = v.object({
   serial: v.number(),
   title: v.string(),
+  /** The id of the lab. Null for a poll or a lesson. */
+  lab: v.optional(v.nullable(v.string()), null),
   /** The keys that have worked in each group, and so could have falsified its results. */
   seats: v.array(v.object({ node: v.string(), group: v.number() })),
   questions: v.array(QuestionSchema),
@@ -125,37 +127,35 @@ export function listRecords(roomCode: string | undefined): readonly ClassRecord[
   return records.value.filter((record) => roomCode === undefined || record.roomCode === roomCode);
 }
 
-/**
- * Lets `update` modify a copy of the record to which the poll or assignment `serial` belongs, and stores the copy if it
- * has changed. Null selects the room's latest record.
- */
+/** Selects one of a room's records. A number selects that of the poll or assignment with this serial, or else today's. */
+export type RecordChoice = number | 'today' | 'latest';
+
+/** Lets `update` modify a copy of one of a room's records, and stores the copy if it has changed. */
 export function updateRecord(
   roomCode: string,
-  serial: number | null,
+  which: RecordChoice,
   update: (record: ClassRecord) => void,
 ): void {
   const [all, date] = [loadRecords(), formatToday()];
-  const latest = all.findLast((record) => record.roomCode === roomCode);
+  const own = all.filter((record) => record.roomCode === roomCode);
   // A room that is reopened on a later day still has its last activity.
-  const isContinued =
-    serial === null ||
-    latest?.date === date ||
-    latest?.participation.latest?.serial === serial ||
-    latest?.activities.some((activity) => activity.serial === serial);
+  const existing =
+    own.findLast(
+      ({ participation, activities }) =>
+        participation.latest?.serial === which || activities.some(({ serial }) => serial === which),
+    ) ?? own.findLast((record) => which === 'latest' || record.date === date);
   const participation = { polls: 0, labs: 0, latest: null, students: [] };
-  const previous =
-    latest && isContinued ? latest : { roomCode, date, activities: [], participation, isSaved: false };
+  const previous = existing ?? { roomCode, date, activities: [], participation, isSaved: false };
   const next = structuredClone(previous);
   update(next);
   if (JSON.stringify(next) === JSON.stringify(previous)) return;
-  const others = all.filter((record) => record !== previous);
-  const evicted =
-    others.length < maxRecords ? undefined : (others.find(({ isSaved }) => isSaved) ?? others[0]);
-  const kept = others.filter((record) => record !== evicted);
-  storeRecords([...(previous === latest ? kept : kept.map(omitPictures)), { ...next, isSaved: false }]);
+  next.isSaved = false;
+  if (existing !== undefined) return storeRecords(all.map((record) => (record === existing ? next : record)));
+  const evicted = all.length < maxRecords ? undefined : (all.find(({ isSaved }) => isSaved) ?? all[0]);
+  storeRecords([...all.filter((record) => record !== evicted).map(omitPictures), next]);
 }
 
-/** Returns a record without its pictures, which are large and are needed only during the activity. */
+/** Returns a record without its pictures, which are large and are needed only until the class has discussed them. */
 function omitPictures(record: ClassRecord): ClassRecord {
   const copy = structuredClone(record);
   for (const { runs } of copy.activities.flatMap(({ questions }) => questions))

@@ -6,9 +6,9 @@ export const recordText = defineText('classRecord', {
   unfinished: 'Not finished',
   recordParticipation: 'Record who takes part',
   recordParticipationTitle:
-    'Starts with the next poll or lab. Students see a notice, and their choices stay anonymous.',
+    'Adds the students’ names to the class record. They see a notice, and their answers stay anonymous.',
   stopParticipation: 'Stop recording who takes part',
-  participationNotice: 'The teacher records who answers, not their choice.',
+  participationNotice: 'The teacher records who takes part, not their answers.',
   nearlyFull: 'This browser will soon discard its oldest class record to make space.',
   notStored: 'This browser can’t store the class record. Save it before you reload or close this page.',
   anonymousNode: (number: number) => `Node ${number}`,

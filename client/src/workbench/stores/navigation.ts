@@ -6,14 +6,23 @@ import { getCurrentGroup, isSpectator } from './room.js';
 /** The names of the main screens inside a room. */
 export type ViewName = 'lobby' | 'cluster';
 
+/** The results of one round or step, by default the first, or the final `picture` of one of its runs. */
+export type ResultsChoice = {
+  readonly name: 'results';
+  readonly round?: number;
+  /** True if the teacher has revealed the answer before every group has found it. */
+  readonly isRevealed?: true;
+  readonly picture?: string;
+};
+
 /**
- * One group's screen, or the results of one question. Both are numbered from 1. The projector shows a `group`, but not
- * a `visit` to it. In `setup`, the teacher seats the class and chooses its activity.
+ * One group's screen, or the results. The projector shows a `group`, but not a `visit` to it. In `setup`, the teacher
+ * seats the class and chooses its activity.
  */
 export type GroupPage =
   | { readonly name: 'setup' }
-  | { readonly name: 'visit' | 'group' | 'results' | 'answer'; readonly number: number }
-  | { readonly name: 'picture'; readonly number: number; readonly picture: string };
+  | { readonly name: 'visit' | 'group'; readonly number: number }
+  | ResultsChoice;
 
 /** Matches the screen's name in the URL hash. The playground appends its own state after a `~`. */
 const screenInHash = /^[^~]*/;
@@ -27,6 +36,8 @@ export class NavigationStore {
   readonly chosenView: Signal<ViewName | null> = signal(viewOfHash());
   /** The page that replaces the lobby or the overview of all groups, or null. */
   readonly groupPage: Signal<GroupPage | null> = signal(null);
+  /** What the projector pages show of the results, in encoded form. Null unless this page shows the results. */
+  readonly slide: Signal<string | null> = signal(null);
   /** The name of the open dialog, or null. */
   readonly overlay: Signal<string | null> = signal(null);
   /** The name of the panel that the user chose to show beside the cluster diagram, or null for the default. */

@@ -9,8 +9,9 @@ import { joiningText } from '../../home/text.js';
 import { InvitePanel } from '../../lobby/invite/InvitePanel.js';
 import { KeepScreenOnHint, LeaveButton } from '../../lobby/Lobby.js';
 import { lobbyText } from '../../lobby/text.js';
-import { formGroups, joinGroup } from '../actions.js';
+import { compareResults, formGroups, joinGroup } from '../actions.js';
 import { formatMemberNames, listTables } from '../members.js';
+import { findComparedActivity } from '../results/comparison.js';
 import { ClaimStatus, PossibleSeats } from '../seats/Seats.js';
 import { groupLobbyText, seatsText } from '../text.js';
 import { ActivityPanel } from './ActivityPanel.js';
@@ -20,14 +21,22 @@ import './group-lobby.css';
 
 type Props = { readonly work: GroupWork };
 
-/** The lobby's primary action for a teacher, which divides the class into groups. */
+/** The lobby's primary action for a teacher, which divides the class into groups or discusses their latest results. */
 export function GroupLabsCard() {
   const text = groupLobbyText.value;
+  const ended = findComparedActivity(useRoom());
   return (
     <section class="panel start-card" aria-label={text.cardTitle}>
       <h2>{text.cardTitle}</h2>
-      <p class="muted">{text.cardIntro}</p>
-      <ActionButton action={formGroups} />
+      <p class="muted">{ended === undefined ? text.cardIntro : text.latest(ended.title)}</p>
+      {ended === undefined ? (
+        <ActionButton action={formGroups} />
+      ) : (
+        <div class="buttons">
+          <ActionButton action={compareResults} />
+          <ActionButton action={{ ...formGroups, kind: () => 'plain' }} />
+        </div>
+      )}
     </section>
   );
 }

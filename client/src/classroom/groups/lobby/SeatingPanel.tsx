@@ -2,6 +2,7 @@ import { isTabResponding } from '../../../api/availability.js';
 import { isSeatingFixed, listSeated } from '../../../api/seating.js';
 import type { GroupWork, TabInfo } from '../../../api/types.js';
 import { Menu } from '../../../ui/Menu.js';
+import { Slot } from '../../../workbench/feature.js';
 import { useRoom, useStores } from '../../../workbench/stores/index.js';
 import { getTabs, requireRoom } from '../../../workbench/stores/room.js';
 import { groupText } from '../../../workbench/stores/text.js';
@@ -41,6 +42,7 @@ export function SeatingPanel({ work }: Props) {
         <MembersButton />
         {!work.includesHost && <p class="hint">{studentCount === 0 ? text.noStudents : hint}</p>}
       </footer>
+      <Slot name="belowParticipants" />
     </section>
   );
 }

@@ -133,7 +133,8 @@ function GroupRow({ activity, group, status }: GroupRowProps & { readonly status
         </div>
       )}
       <div class="group-status">
-        <p>{status.headline}</p> {status.detail !== '' && <p>{status.detail}</p>}
+        <p>{status.headline}</p> {status.detail !== '' && <p>{status.detail}</p>}{' '}
+        {status.remedy !== undefined && <p>→ {status.remedy}</p>}
       </div>
     </li>
   );

@@ -28,7 +28,7 @@ function readRow({ quorate, room }: VirtualTab, isPublic = false): string {
     isInRoom,
     isPublic,
   });
-  return `${status.kind}: ${status.headline} | ${status.detail}`;
+  return `${status.kind}: ${status.headline} | ${[status.detail, status.remedy].filter(Boolean).join(' · ')}`;
 }
 
 /** Starts one group of four. Under PBFT, Ada is the primary. */
@@ -193,6 +193,9 @@ describe('a lab without a quorum', () => {
       'stuck: No quorum for 2 minutes: 2 of 4 nodes up, needs 3 | Dev and Iris (spare) crashed · Ask the group to restart Iris (spare)',
     );
     expect(readRow(sim.host, true)).toMatch(/^working: Round 2[^|]* \| $/);
+    await play(group.tabOf(primary).quorate.groups.callTeacher(true));
+    expect(await readAfter(2_000)).toMatch(/^stuck: Calling you .* \| No quorum .* restart Iris/);
+    await play(group.tabOf(primary).quorate.groups.callTeacher(false));
     await play(group.reopen(spare));
     expect(await readAfter(5_000)).toMatch(/^working: Round 2/);
   });

@@ -29,6 +29,8 @@ export type GroupStatus = {
   readonly kind: 'working' | 'stuck' | 'fault';
   readonly headline: string;
   readonly detail: string;
+  /** What the teacher can ask of a group that has lost its quorum. */
+  readonly remedy?: string;
 };
 
 /** How long each condition may last before the group needs help, in real ms. */
@@ -76,8 +78,10 @@ export function describeGroup(
   const context = report && { ...viewer, nameOf, activity, report, ageMs };
   const progress = context === null ? working(text.connecting) : describeProgress(context);
   if (viewer.isPublic) return { ...progress, kind: 'working' };
+  const obstacle = context === null || !isReporting || paused ? null : findObstacle(context);
   const callMs = report?.durationsMs.call ?? null;
-  if (callMs !== null) return stuck(text.calling(callMs + ageMs), progress.headline);
+  if (callMs !== null)
+    return { ...obstacle, ...stuck(text.calling(callMs + ageMs), (obstacle ?? progress).headline) };
   if (report !== null && hasFinished(activity, report)) return progress;
   if (!isReporting && ageMs >= limitsMs.contact) {
     const inRoom = members.filter(viewer.isInRoom).map(viewer.nameOf);
@@ -90,7 +94,7 @@ export function describeGroup(
     );
   }
   if (context === null || !isReporting) return working(text.connecting);
-  const status = paused ? { ...progress, detail: text.paused } : (findObstacle(context) ?? progress);
+  const status = paused ? { ...progress, detail: text.paused } : (obstacle ?? progress);
   return { ...status, detail: [describeAbsences(context), status.detail].filter(Boolean).join(' · ') };
 }
 
@@ -142,11 +146,9 @@ function findLostQuorum(context: Context): GroupStatus | null {
   const upCount = listNodes(report).filter(
     ({ id, availability }) => availability === 'up' && voters.includes(id),
   ).length;
-  if (upCount >= quorum) return stuck(text.noQuorum(lostMs), text.remedies.cut);
-  return stuck(
-    `${text.noQuorum(lostMs)}: ${text.tooFew(upCount, voters.length, quorum)}`,
-    suggestRemedy(context, run),
-  );
+  if (upCount >= quorum) return { ...stuck(text.noQuorum(lostMs), ''), remedy: text.remedies.cut };
+  const headline = `${text.noQuorum(lostMs)}: ${text.tooFew(upCount, voters.length, quorum)}`;
+  return { ...stuck(headline, ''), remedy: suggestRemedy(context, run) };
 }
 
 /** Says how the group can get one more voter up. It prefers a node that the round has not asked the group to crash. */

@@ -1,15 +1,13 @@
+import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { GroupActivity } from '../../../api/types.js';
 import { PanelView } from '../../../figure/FigureView.js';
-import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { type Stores, useStores } from '../../../workbench/stores/index.js';
 import { getAssignment, getCurrentGroup } from '../../../workbench/stores/room.js';
 import { pictureText } from '../../../workbench/text.js';
-import { describeActivity, findAssignedLab } from '../activity.js';
+import { findAssignedLab } from '../activity.js';
 import { ClassPage } from '../ClassPage.js';
-import { showGroupPage } from '../group-page.js';
-import { groupResultsText, groupsText } from '../text.js';
+import { groupResultsText } from '../text.js';
 import './group-results.css';
 import * as v from 'valibot';
 import { stripTerms } from '../../../activities/glossary/terms.js';
@@ -48,23 +46,16 @@ export function PictureReporter() {
   return null;
 }
 
-type Props = { readonly activity: GroupActivity; readonly round: number; readonly picture: string };
+type Props = { readonly caption: string; readonly picture: string; readonly controls: ComponentChildren };
 
 /** Shows how one run of a round ended, without naming the group. */
-export function FinalPicturePage({ activity, round, picture }: Props) {
-  const stores = useStores();
-  const text = groupResultsText.value;
-  const { title, rounds } = describeActivity(activity);
+export function FinalPicturePage({ caption, picture, controls }: Props) {
   const panels = decodePicture(picture);
   return (
     <ClassPage
-      caption={`${title} · ${rounds[round - 1] ?? ''}`}
-      title={panels?.summary ?? text.malformedPicture}
-      controls={
-        <Button onClick={() => showGroupPage(stores, { name: 'answer', number: round })}>
-          ← {groupsText.value.compare}
-        </Button>
-      }
+      caption={caption}
+      title={panels?.summary ?? groupResultsText.value.malformedPicture}
+      controls={controls}
     >
       {panels !== null && (
         <p>

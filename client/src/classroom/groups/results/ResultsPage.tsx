@@ -1,180 +1,143 @@
+import { useLayoutEffect } from 'preact/hooks';
 import { getChoiceLetter } from '../../../activities/lesson/step-text.js';
-import type { GroupActivity } from '../../../api/types.js';
 import { Button } from '../../../ui/Button.js';
 import { Tabs } from '../../../ui/Tabs.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
 import { useStores } from '../../../workbench/stores/index.js';
-import { getAssignment, getGroups, getRoomInfo } from '../../../workbench/stores/room.js';
+import type { ResultsChoice } from '../../../workbench/stores/navigation.js';
+import { getAssignment, getGroups } from '../../../workbench/stores/room.js';
 import { groupText } from '../../../workbench/stores/text.js';
-import { listRecords } from '../../record/record.js';
+import type { RecordedActivity, RecordedQuestion } from '../../record/record.js';
 import { saveRecord } from '../../record/save-record.js';
 import { recordText } from '../../record/text.js';
 import { showOverview } from '../actions.js';
 import { describeActivity } from '../activity.js';
-import { ClassPage } from '../ClassPage.js';
-import { isPublicScreen, showGroupPage } from '../group-page.js';
-import { findTabName } from '../members.js';
+import { showGroupPage } from '../group-page.js';
 import { groupResultsText, groupsText } from '../text.js';
-import { collectResults, type GroupResult, isQuestionClosed, type QuestionResults } from './results.js';
+import { countTotals, findComparedActivity, listGroupNumbers } from './comparison.js';
+import { isQuestionClosed } from './results.js';
+import { type Slide, SlidePage } from './Slide.js';
 import './group-results.css';
 
-/** Compares the groups' predictions and outcomes for one question. `shown` is its position, from 1. */
-export function ResultsPage({
-  activity,
-  shown,
-  isRevealed,
-}: {
-  readonly activity: GroupActivity;
-  readonly shown: number;
-  /** True if the teacher has revealed the answer. */
-  readonly isRevealed: boolean;
-}) {
+/** Number of rules that fit on the projector. */
+const maxProjectedRules = 3;
+
+/** Compares the groups' predictions and outcomes for one question of the class record, during the activity or after it. */
+export function ResultsPage({ page }: { readonly page: ResultsChoice }) {
   const stores = useStores();
   const { room, navigation } = stores;
   const text = groupResultsText.value;
-  const isPublic = isPublicScreen(stores);
-  const questions = collectResults(
-    activity,
-    getGroups(room),
-    isPublic ? undefined : (id) => findTabName(room, id),
-  );
-  const results = questions[shown - 1];
-  const isHidden = results !== undefined && !isRevealed && !isQuestionClosed(results);
-  const caption = [
-    describeActivity(activity).title,
-    results?.label,
-    !isPublic && results?.wordedFor && text.wordedFor(results.wordedFor),
-  ];
-  return (
-    <ClassPage
-      caption={caption.filter(Boolean).join(' · ')}
-      title={results?.question ?? text.noQuestion}
-      controls={
-        <>
-          <ActionButton action={showOverview} />
-          <ActionButton action={saveRecord} />
-          {isHidden && (
-            <Button onClick={() => showGroupPage(stores, { name: 'answer', number: shown })}>
-              {text.reveal}
-            </Button>
-          )}
-        </>
-      }
-    >
-      {questions.length > 1 && !navigation.isProjector && (
-        <div class="question-tabs">
-          <Tabs
-            label={groupsText.value.compare}
-            of={questions.map(({ label }, i) => [String(i + 1), label])}
-            shown={String(shown)}
-            show={(number) => showGroupPage(stores, { name: 'results', number: Number(number) })}
-          />
-        </div>
-      )}
-      {results !== undefined && <Comparison results={results} isHidden={isHidden} />}
-    </ClassPage>
-  );
-}
+  const running = getAssignment(room)?.activity;
+  const activity = findComparedActivity(room);
+  const question = activity?.questions.find(({ round }) => round === page.round) ?? activity?.questions[0];
+  const round = question?.round ?? 1;
+  const isHidden =
+    running !== undefined && !page.isRevealed && !isQuestionClosed(running, getGroups(room), round);
+  const title = activity?.title ?? (running && describeActivity(running).title);
+  const caption = [title, activity && question && getLabel(activity, question)].filter(Boolean).join(' · ');
+  const correct = isHidden ? null : (question?.correctChoice ?? null);
+  const totals = question ? countTotals(question, correct) : { choices: [], mistakes: [], outcomes: [] };
+  const full = {
+    kind: 'totals',
+    caption,
+    question: question?.question ?? text.noQuestion,
+    ...totals,
+  } as const;
+  // A broken rule or an outcome would disclose a hidden answer.
+  const projected: Slide =
+    page.picture !== undefined
+      ? { kind: 'picture', caption, picture: page.picture }
+      : isHidden
+        ? { ...full, mistakes: [], outcomes: [] }
+        : { ...full, mistakes: full.mistakes.slice(0, maxProjectedRules) };
+  useProjection(projected);
+  if (navigation.isProjector) return <SlidePage slide={projected} />;
 
-function Comparison({
-  results: { round, choices, groups },
-  isHidden,
-}: {
-  readonly results: QuestionResults;
-  readonly isHidden: boolean;
-}) {
-  const text = groupResultsText.value;
-  const isPublic = isPublicScreen(useStores());
-  const totals = choices.map((_, i) => groups.reduce((sum, { counts }) => sum + (counts[i] ?? 0), 0));
-  const answerCount = Math.max(
-    1,
-    totals.reduce((sum, count) => sum + count, 0),
-  );
-  const correct = isHidden ? null : choices.findIndex(({ isCorrect }) => isCorrect);
-  return (
+  const reveal = () => showGroupPage(stores, { name: 'results', round, isRevealed: true });
+  if (projected.kind === 'picture')
+    return (
+      <SlidePage
+        slide={projected}
+        controls={<Button onClick={reveal}>← {groupsText.value.compare}</Button>}
+      />
+    );
+  const controls = (
     <>
-      <ul class="class-predictions" aria-label={text.predictions}>
-        {choices.map(({ label }, i) => (
-          <li
-            key={i}
-            class={i === correct ? 'class-prediction is-correct' : 'class-prediction'}
-            style={{ '--share': `${(100 * (totals[i] ?? 0)) / answerCount}%` }}
-          >
-            <strong>{getChoiceLetter(i)}</strong>{' '}
-            <span>
-              {label} {i === correct && <strong>✓ {text.correct}</strong>}
-            </span>{' '}
-            <strong>{totals[i]}</strong>
-          </li>
-        ))}
-      </ul>
-      {!(isPublic && isHidden) && <Mistakes groups={groups} limit={isPublic ? maxShownRules : undefined} />}
-      {isPublic ? (
-        !isHidden && <OutcomeCounts groups={groups} />
-      ) : (
-        <ul class="group-results" aria-label={text.byGroup}>
-          {groups.map((group) => (
-            <GroupCard key={group.number} round={round} group={group} correct={correct} />
-          ))}
-        </ul>
-      )}
+      <ActionButton action={showOverview} />
+      {/* After the activity, the top bar has this button. */}
+      {running !== undefined && <ActionButton action={saveRecord} />}
+      {isHidden && question !== undefined && <Button onClick={reveal}>{text.reveal}</Button>}
     </>
   );
-}
-
-/** Number of rules that fit on the projector.  */
-const maxShownRules = 3;
-
-/** Shows the rules that most students broke in a round by hand. */
-function Mistakes({
-  groups,
-  limit,
-}: Pick<QuestionResults, 'groups'> & { readonly limit: number | undefined }) {
-  const totals = new Map<string, number>();
-  for (const { rule, count } of groups.flatMap(({ mistakes }) => mistakes ?? []))
-    totals.set(rule, (totals.get(rule) ?? 0) + count);
-  if (totals.size === 0) return null;
-  const commonest = [...totals].sort(([, a], [, b]) => b - a).slice(0, limit);
+  if (activity === undefined || question === undefined) return <SlidePage slide={full} controls={controls} />;
   return (
-    <ul class="class-mistakes">
-      {commonest.map(([rule, count]) => (
-        <li key={rule}>
-          <strong>{groupResultsText.value.brokenBy(count)}</strong> {rule}
-        </li>
-      ))}
-    </ul>
+    <SlidePage slide={full} controls={controls} tabs={<QuestionTabs activity={activity} round={round} />}>
+      <ul class="group-results" aria-label={text.byGroup}>
+        {listGroupNumbers(activity).map((number) => (
+          <GroupCard
+            key={number}
+            number={number}
+            question={question}
+            correct={correct}
+            isLab={activity.lab !== null}
+          />
+        ))}
+      </ul>
+    </SlidePage>
   );
 }
 
-/** Shows how many groups had each outcome. */
-function OutcomeCounts({ groups }: Pick<QuestionResults, 'groups'>) {
-  const summaries = groups.flatMap(({ outcome }) => outcome?.summary ?? []).sort();
-  return (
-    <ul class="group-results">
-      {[...new Set(summaries)].map((summary) => (
-        <li key={summary} class="panel">
-          <h2>{groupsText.value.groupCount(summaries.filter((each) => each === summary).length)}</h2>
-          <p>{summary}</p>
-        </li>
-      ))}
-    </ul>
+/** Shows a slide on the room's projector pages for as long as the component is mounted. */
+function useProjection(slide: Slide): void {
+  const { navigation } = useStores();
+  const encoded = JSON.stringify(slide);
+  useLayoutEffect(() => {
+    navigation.slide.value = encoded;
+  }, [navigation, encoded]);
+  useLayoutEffect(
+    () => () => {
+      navigation.slide.value = null;
+    },
+    [navigation],
   );
 }
 
-type CardProps = { readonly round: number; readonly group: GroupResult; readonly correct: number | null };
+function getLabel({ lab }: RecordedActivity, { round }: RecordedQuestion): string {
+  return groupsText.value[lab === null ? 'step' : 'round'](round ?? 1);
+}
 
-/** Shows a group's predictions, and its runs from the class record. `correct` is null while the answer is hidden. */
-function GroupCard({ round, group: { number, counts, outcome }, correct }: CardProps) {
+function QuestionTabs({ activity, round }: { readonly activity: RecordedActivity; readonly round: number }) {
+  const stores = useStores();
+  if (activity.questions.length < 2) return null;
+  return (
+    <div class="question-tabs">
+      <Tabs
+        label={groupsText.value.compare}
+        of={activity.questions.map((question) => [String(question.round), getLabel(activity, question)])}
+        shown={String(round)}
+        show={(chosen) => showGroupPage(stores, { name: 'results', round: Number(chosen) })}
+      />
+    </div>
+  );
+}
+
+type CardProps = {
+  readonly number: number;
+  readonly question: RecordedQuestion;
+  /** Null while the answer is hidden. */
+  readonly correct: number | null;
+  readonly isLab: boolean;
+};
+
+/** Shows a group's predictions and, in a lab, its runs. */
+function GroupCard({ number, question, correct, isLab }: CardProps) {
   const stores = useStores();
   const text = groupResultsText.value;
-  const recorded = listRecords(getRoomInfo(stores.room)?.code)
-    .flatMap(({ activities }) => activities)
-    .find(({ serial }) => serial === getAssignment(stores.room)?.serial)
-    ?.questions.find((question) => question.round === round);
-  // An outcome would disclose a hidden answer.
-  const runs = recorded?.runs.filter(({ group }) => correct !== null && group === number) ?? [];
-  const summary = outcome && (correct === null ? text.hasOutcome : outcome.summary);
+  const counts = question.tallies.find(({ group }) => group === number)?.last ?? [];
   const predictions = counts.flatMap((count, choice) => Array.from({ length: count }, () => choice));
+  const runs = question.runs.filter(({ group }) => group === number);
+  // An outcome would disclose a hidden answer.
+  const shown = correct === null ? [] : runs;
   return (
     <li class="panel">
       <h2>{groupText.value.name(number)}</h2>
@@ -186,17 +149,28 @@ function GroupCard({ round, group: { number, counts, outcome }, correct }: CardP
           </span>
         ))}
       </p>
-      {runs.length === 0 && <p class="muted">{summary ?? text.noOutcome}</p>}
-      {runs.map(({ outcome: ending, picture, isDoubtful }, i) => (
+      {isLab && shown.length === 0 && (
+        <p class="muted">{runs.some(({ outcome }) => outcome !== null) ? text.hasOutcome : text.noOutcome}</p>
+      )}
+      {shown.map(({ outcome, picture, isDoubtful }, i) => (
         <div key={i} class="group-run">
           <p>
-            {ending === null
+            {outcome === null
               ? `– ${recordText.value.unfinished}`
-              : `${ending.isSolved ? '✓' : '✗'} ${ending.summary}`}
+              : `${outcome.isSolved ? '✓' : '✗'} ${outcome.summary}`}
           </p>
           {isDoubtful && <p class="muted">{text.doubtful}</p>}
           {picture !== null && (
-            <Button onClick={() => showGroupPage(stores, { name: 'picture', number: round, picture })}>
+            <Button
+              onClick={() =>
+                showGroupPage(stores, {
+                  name: 'results',
+                  round: question.round ?? 1,
+                  isRevealed: true,
+                  picture,
+                })
+              }
+            >
               {text.showPicture}
             </Button>
           )}

@@ -15,6 +15,7 @@ import { setCurriculum } from '../../curriculum.js';
 import { followPolls } from '../../polls/record-polls.js';
 import { followAttendance } from '../../record/attendance.js';
 import { listRows } from '../../record/save-record.js';
+import { countTotals, findComparedActivity, listGroupNumbers } from './comparison.js';
 import { followGroupResults, maxPictureChars, maxRuns } from './record-results.js';
 import { loadQuestions } from './results.js';
 
@@ -114,6 +115,34 @@ test('a hidden page records unsuccessful runs without names, and keeps them thro
     { round, group: 1, correct: true, answers: 1 },
   ]);
   expect([...storage.values()].join()).not.toMatch(/\b(Ada|Jun)\b/);
+});
+
+test('the comparison outlasts its activity, the groups and a poll, until the next activity replaces it', async () => {
+  const { sim, apply, report, predict } = await startClass();
+  const { groups, polls } = sim.host.quorate;
+  const find = () => {
+    const signals = new RoomSignals(sim.host.quorate);
+    signals.info.value = sim.host.quorate.room();
+    return findComparedActivity(signals);
+  };
+  for (const tab of [1, 3]) await predict(tab);
+  await report(1, { attemptId: 1, ...toResult(true) });
+  await report(1, { attemptId: 2, ...toResult(false), verdicts: toResult(true).verdicts ?? [] });
+  await apply(groups.merge());
+  await apply(polls.open({ topic: 'own', about: ['Lunch?'], choices: ['Yes', 'No'] }));
+  await apply(sim.tab(1).quorate.polls.answer(0));
+  const ended = find() ?? expect.fail('the comparison is gone');
+  const question = ended.questions[round - 1] ?? expect.fail('the round is missing');
+  const { choices, outcomes } = countTotals(question, question.correctChoice);
+  expect(listGroupNumbers(ended)).toEqual([1, 2]);
+  expect(choices.filter(({ count }) => count > 0)).toMatchObject([{ count: 2, isCorrect: true }]);
+  const solved = definition.text().verdicts[toResult(true).verdict ?? ''];
+  expect(outcomes).toEqual([{ label: solved?.summary, count: 1 }]);
+  await startGroups(sim, 4, { kind: 'lab', id: 'crash-raft' });
+  expect(find()).toBeUndefined();
+  await apply(sim.tab(1).quorate.groups.answer('predict/1', 'any'));
+  await apply(groups.stop());
+  expect(find()?.lab).toBe('crash-raft');
 });
 
 test('records the verdicts that the groups reached while the teacher’s tab was closed', async () => {

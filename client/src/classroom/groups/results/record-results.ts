@@ -26,7 +26,6 @@ type CurrentRun = Omit<RecordedRun, 'isDoubtful'> & { readonly round: number };
 /** What the groups' latest reports say. */
 type Reported = Omit<RecordedActivity, 'questions'> & {
   readonly roomCode: string;
-  readonly isLab: boolean;
   readonly questions: readonly QuestionResults[];
   readonly runs: readonly CurrentRun[];
 };
@@ -44,7 +43,7 @@ function readReports({ code, groupWork }: ClassInfo, groups: readonly GroupInfo[
   const lab = findAssignedLab(activity);
   return {
     roomCode: code,
-    isLab: lab !== undefined,
+    lab: lab === undefined ? null : activity.id,
     serial,
     title: describeActivity(activity).title,
     seats: groups.flatMap(({ number, members }) => members.map((node) => ({ node, group: number }))),
@@ -65,9 +64,9 @@ function findCurrentRun(lab: Lab, { number, report }: GroupInfo): CurrentRun | n
   };
 }
 
-function recordReports({ roomCode, serial, title, seats, questions, runs, isLab }: Reported): void {
+function recordReports({ roomCode, serial, title, seats, questions, runs, lab }: Reported): void {
   updateRecord(roomCode, serial, ({ activities }) => {
-    const activity = findOrAppend(activities, 'serial', { serial, title, seats: [], questions: [] });
+    const activity = findOrAppend(activities, 'serial', { serial, title, lab, seats: [], questions: [] });
     const known = new Set(activity.seats.map(({ node, group }) => `${node} ${group}`));
     activity.seats.push(...seats.filter(({ node, group }) => !known.has(`${node} ${group}`)));
     for (const { round, question, choices, groups } of questions) {
@@ -83,7 +82,7 @@ function recordReports({ roomCode, serial, title, seats, questions, runs, isLab 
       for (const result of groups) {
         const current = runs.find((run) => run.group === result.number && run.round === round);
         recordTally(recorded, result);
-        if (!isLab) continue;
+        if (lab === null) continue;
         recordMistakes(recorded, result);
         recordMissedVerdict(recorded, result, current);
         if (current !== undefined) recordRun(recorded, current);

@@ -11,6 +11,7 @@ import { getProtocolName } from '../../../protocols/registry.js';
 import { Menu } from '../../../ui/Menu.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
+import { Slot } from '../../../workbench/feature.js';
 import { getLobbyProtocol, getVoterChoice } from '../../../workbench/setup/run-choices.js';
 import { useRoom, useStores } from '../../../workbench/stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
@@ -62,6 +63,7 @@ export function ParticipantsPanel() {
           <NextStepHint />
         </footer>
       )}
+      <Slot name="belowParticipants" />
     </section>
   );
 }

@@ -1,0 +1,79 @@
+import { getOwn } from '@quorate/protocols/core';
+import type { RoomSignals } from '../../../room/index.js';
+import { getAssignment, getRoomInfo } from '../../../workbench/stores/room.js';
+import { getCurriculum } from '../../curriculum.js';
+import { listRecords, type RecordedActivity, type RecordedQuestion } from '../../record/record.js';
+import { describeLabRound } from './results.js';
+
+/** Returns what the class record has about the groups' current activity or, if they have none, their latest. */
+export function findComparedActivity(room: RoomSignals | null): RecordedActivity | undefined {
+  const info = getRoomInfo(room);
+  if (info === null) return undefined;
+  const current = getAssignment(room)?.serial;
+  const found = listRecords(info.code)
+    .flatMap(({ activities }) => activities)
+    .findLast(({ serial, questions }) =>
+      current === undefined ? questions.some(({ round }) => round !== null) : serial === current,
+    );
+  return found && translate(found);
+}
+
+/** Words a lab's entries in the current language. A lesson's stay as recorded, because they come from a simulation. */
+function translate(activity: RecordedActivity): RecordedActivity {
+  const lab = getCurriculum().findLab(activity.lab);
+  if (lab === undefined) return activity;
+  const questions = activity.questions.map((recorded): RecordedQuestion => {
+    const round = lab.rounds[(recorded.round ?? 0) - 1];
+    if (round === undefined) return recorded;
+    const { question, choices, rules } = describeLabRound(round);
+    const { verdicts } = round.text();
+    return {
+      ...recorded,
+      question,
+      choices: recorded.choices.map((label, i) => choices[i]?.label ?? label),
+      mistakes: recorded.mistakes.map((each) => ({ ...each, rule: rules[each.index] ?? each.rule })),
+      runs: recorded.runs.map(({ outcome, ...run }) => ({
+        ...run,
+        outcome: outcome && {
+          ...outcome,
+          summary: getOwn(verdicts, outcome.verdict)?.summary ?? outcome.summary,
+        },
+      })),
+    };
+  });
+  return { ...activity, title: lab.text.value.title, questions };
+}
+
+/** Returns the numbers of the groups that have taken part, in ascending order. */
+export function listGroupNumbers({ seats, questions }: RecordedActivity): readonly number[] {
+  const entries = [...seats, ...questions.flatMap(({ tallies, runs }) => [...tallies, ...runs])];
+  return [...new Set(entries.flatMap(({ group }) => group ?? []))].sort((a, b) => a - b);
+}
+
+/** Returns the whole class's totals for a question. It names no group. `correct` is null while the answer is hidden. */
+export function countTotals({ choices, tallies, mistakes, runs }: RecordedQuestion, correct: number | null) {
+  const outcomes = [...new Set(runs.map(({ group }) => group))].flatMap((group) => {
+    const own = runs.flatMap((run) => (run.group === group && run.outcome) || []);
+    // As in the lab, an unsuccessful replay leaves a round solved.
+    const outcome = own.findLast(({ isSolved }) => isSolved) ?? own.at(-1);
+    return outcome === undefined ? [] : { label: outcome.summary, count: 1 };
+  });
+  return {
+    choices: choices.map((label, i) => ({
+      label,
+      count: tallies.reduce((sum, { last }) => sum + (last[i] ?? 0), 0),
+      isCorrect: i === correct,
+    })),
+    mistakes: sumByLabel(mistakes.map(({ rule, count }) => ({ label: rule, count }))),
+    outcomes: sumByLabel(outcomes),
+  };
+}
+
+type Count = { readonly label: string; readonly count: number };
+
+/** Adds up the counts of each label, and puts the largest first. */
+function sumByLabel(counts: readonly Count[]): Count[] {
+  const totals = new Map<string, number>();
+  for (const { label, count } of counts) totals.set(label, (totals.get(label) ?? 0) + count);
+  return [...totals].map(([label, count]) => ({ label, count })).sort((a, b) => b.count - a.count);
+}
