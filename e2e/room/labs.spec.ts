@@ -29,6 +29,7 @@ test('a group closes its leader’s tab, and that member comes back to the resul
       .click();
   }
   await expect(group.pageOf().getByText('Your predictions differ')).toBeVisible();
+  await expect(group.pageOf().locator('.step-choices small')).toHaveText(['2 people', '1 person']);
   await group.pageOf().getByRole('button', { name: 'Start round', exact: true }).click();
   const [leader, follower] = await findRoles(group, 'elect', 'leader');
   await expect(group.pageOf(leader).locator('.logs-picture')).toBeInViewport({ ratio: 1 });
@@ -106,12 +107,13 @@ for (const [id, rounds] of Object.entries(solutions).filter(([id]) => id !== 'br
       const download = page.waitForEvent('download');
       await page.getByRole('button', { name: 'Save summary' }).click();
       const summary = await readFile(await (await download).path(), 'utf8');
-      expect(summary).toContain(await page.locator('.step-body').textContent());
+      expect(summary).toContain(await page.locator('.lab-conclusion').textContent());
       expect(summary.match(/^Answer: .+\nYou predicted/gm)).toHaveLength(rounds.length);
       await page.getByRole('button', { name: 'Experiment freely' }).click();
       await page.getByRole('button', { name: 'soup', exact: true }).click();
       await expect(locateOwnRow(page)).toContainText('soup', { timeout: 60_000 });
       await page.getByRole('button', { name: '← Summary' }).click();
+      await page.locator('.lab-summary summary').first().click();
       await page.getByText('Play again').first().click();
       await page.getByRole('button', { name: 'Confirm for the whole group' }).click();
       for (const each of group.openPages)

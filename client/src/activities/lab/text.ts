@@ -1,4 +1,5 @@
 import { defineText } from '../../ui/text/language.js';
+import { formatCount } from '../../ui/text/sentence.js';
 
 export const labsText = defineText('labs', {
   group: (number: number) => `Group ${number}`,
@@ -19,9 +20,8 @@ export const labsText = defineText('labs', {
   },
   settingUp: 'Starting a new cluster…',
   retrying: (error: string) => `${error} Retrying…`,
-  predictionsDiffer: (tally: string) =>
-    `Your predictions differ: ${tally}. Explain them to each other, then find out.`,
-  tally: (label: string, count: number) => `${count} for “${label}”`,
+  predictionsDiffer: 'Your predictions differ. Explain them to each other, then find out.',
+  people: (count: number) => formatCount(count, 'person', 'people'),
   alone:
     'You control every node of a simulation: select one to act on it. To play with friends, start a cluster on the home page.',
   optional: 'This is an extra round.',
@@ -73,8 +73,10 @@ export const labsText = defineText('labs', {
   next: 'Next round',
   finish: 'Finish the lab',
   finished: 'Lab finished',
+  score: (right: number, of: number) => `You predicted ${right} of ${of} correctly.`,
   saveSummary: 'Save summary',
   skipped: 'Skipped',
+  ownPrediction: 'your prediction',
   predictedCorrectly: 'You predicted this',
   predictedOther: (label: string) => `You predicted: ${label}`,
   ruleSwitch: 'Switch this rule off, and see what breaks',

@@ -1,11 +1,12 @@
 import { getOwn } from '@quorate/protocols/core';
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { saveLines } from '../../../ui/platform/save.js';
 import { useRoom } from '../../../workbench/stores/index.js';
 import { canChooseActivity } from '../../../workbench/stores/room.js';
+import { TextWithTerms } from '../../glossary/TextWithTerms.js';
 import { stripTerms } from '../../glossary/terms.js';
-import { StepBody } from '../../lesson/views/StepView.js';
 import { findOutcome } from '../progress.js';
 import { labsText } from '../text.js';
 import { Confirmation } from './Confirmation.js';
@@ -14,7 +15,7 @@ import './lab.css';
 import { ClusterView } from '../../../workbench/ClusterView.js';
 import { StartingNodes } from './StartingNodes.js';
 
-/** Shows a finished lab's conclusion, and the outcome, question and answer of every round that was played. */
+/** Shows a finished lab's conclusion, and the outcome of every round. */
 export function LabSummary({ view }: LabViewProps) {
   const text = labsText.value;
   const room = useRoom();
@@ -27,42 +28,35 @@ export function LabSummary({ view }: LabViewProps) {
   };
   if (isExperimenting && hasFreeRun)
     return <FreeExperiment view={view} onLeave={() => setExperimenting(false)} />;
+  const rounds = summarizeRounds(view);
+  const predicted = rounds.filter(({ prediction }) => prediction !== undefined);
   return (
     <main class="lab-text">
-      <StepBody text={{ body: driver.lab.text.value.conclusion }} />
-      {hasControls && (
-        <div class="lab-buttons">
-          <Button onClick={experiment}>{text.experimentFreely}</Button>
-        </div>
+      {predicted.length > 0 && (
+        <h2>{text.score(predicted.filter(({ isPredicted }) => isPredicted).length, predicted.length)}</h2>
       )}
+      <div class="lab-conclusion">
+        <TextWithTerms text={driver.lab.text.value.conclusion} />
+      </div>
       <ol class="lab-summary">
-        {summarizeRounds(view).map(({ title, outcome, question, answer, prediction, isPredicted }, i) => (
+        {rounds.map((round, i) => (
           <li key={i}>
-            <p>
-              <strong>{title}</strong>
-              {outcome}
-            </p>
-            {hasControls && (
-              <Confirmation
-                title={text.playAgain}
-                warning={text.warnings.reopen}
-                isShared={!view.isAlone}
-                onConfirm={() => intervene('reopen', (seen) => driver.open(i + 1, seen))}
-              />
-            )}
-            {answer !== undefined && (
-              <p class="lab-takeaway">
-                <span class="muted">{question}</span>
-                {answer}
-                {prediction !== undefined &&
-                  (isPredicted ? <small>{prediction}</small> : <span class="muted">{prediction}</span>)}
-              </p>
-            )}
+            <RoundDetails {...round}>
+              {hasControls && (
+                <Confirmation
+                  title={text.playAgain}
+                  warning={text.warnings.reopen}
+                  isShared={!view.isAlone}
+                  onConfirm={() => intervene('reopen', (seen) => driver.open(i + 1, seen))}
+                />
+              )}
+            </RoundDetails>
           </li>
         ))}
       </ol>
       {!view.isProjector && (
         <div class="lab-buttons">
+          {hasControls && <Button onClick={experiment}>{text.experimentFreely}</Button>}
           <Button onClick={() => saveSummary(view)}>{text.saveSummary}</Button>
           {view.nextLink}
         </div>
@@ -84,6 +78,29 @@ type RoundSummary = {
   readonly isPredicted?: boolean;
 };
 
+/** Shows a round's outcome in one row, which opens to its question and answer. */
+function RoundDetails(props: RoundSummary & { readonly children: ComponentChildren }) {
+  const { title, outcome, question, answer, prediction, isPredicted, children } = props;
+  return (
+    <details>
+      <summary>
+        <span aria-hidden="true" data-correct={prediction && isPredicted}>
+          {prediction === undefined ? '–' : isPredicted ? '✓' : '✗'}
+        </span>
+        <span>
+          <strong>{title}</strong> <span class="muted">{outcome}</span>
+        </span>
+      </summary>
+      <div class="lab-takeaway">
+        {question !== undefined && <TextWithTerms text={question} />}
+        {answer !== undefined && <TextWithTerms text={answer} />}
+        {prediction !== undefined && <p data-correct={isPredicted}>{prediction}</p>}
+        {children}
+      </div>
+    </details>
+  );
+}
+
 function summarizeRounds({ driver, progress, getPrediction }: LabView): readonly RoundSummary[] {
   const text = labsText.value;
   return driver.lab.rounds.map((round, i) => {
@@ -96,8 +113,8 @@ function summarizeRounds({ driver, progress, getPrediction }: LabView): readonly
     return {
       title,
       outcome,
-      question: stripTerms(question),
-      answer: `${text.answer(correct.label)} ${stripTerms(correct.reply)}`,
+      question,
+      answer: `${text.answer(correct.label)} ${correct.reply}`,
       prediction: isPredicted ? text.predictedCorrectly : predicted && text.predictedOther(predicted.label),
       isPredicted,
     };
@@ -113,7 +130,7 @@ function saveSummary(view: LabView): void {
     ...[question, answer, prediction].filter((line) => line !== undefined),
   ]);
   // Without the byte order mark, some phones display Korean in the wrong encoding.
-  saveLines(`Quorate - ${title}.txt`, [`\uFEFF${title}`, '', stripTerms(conclusion), ...rounds]);
+  saveLines(`Quorate - ${title}.txt`, [`\uFEFF${title}`, '', ...[conclusion, ...rounds].map(stripTerms)]);
 }
 
 /** Shows the cluster without a goal, for a group that has finished the lab. */

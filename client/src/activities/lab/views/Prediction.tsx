@@ -31,10 +31,10 @@ export function Prediction({ view }: LabViewProps) {
     new Set(present.map((node) => predictions[node])).size > 1;
   const lacksPeople = present.length > 0 && present.length < (round.minPeople ?? 1);
   const { setback } = progress;
-  const tally = Object.entries(round.text().choices).flatMap(([choice, { label }]) => {
+  const formatCount = (choice: string) => {
     const { length } = present.filter((node) => predictions[node] === choice);
-    return length === 0 ? [] : text.tally(label, length);
-  });
+    return length > 0 && text.people(length);
+  };
   return (
     <main class="lab-text">
       <div class="lab-goal">
@@ -49,13 +49,14 @@ export function Prediction({ view }: LabViewProps) {
       <StepQuestion
         text={round.text()}
         chosen={chosen}
+        annotate={isSplit ? formatCount : undefined}
         onChoose={isLocked ? null : (choice) => act(() => driver.predict(member, choice, progress))}
       />
       <p class="muted" role="status">
         {mustPredict
           ? !view.isAlone && text.predictAlone
           : awaited.length > 0 && namesAwaited && text.awaited(view.formatNames(awaited))}{' '}
-        {isSplit && text.predictionsDiffer(tally.join(', '))}{' '}
+        {isSplit && text.predictionsDiffer}{' '}
         {lacksPeople
           ? text.needsPartner
           : round.setUp !== undefined &&

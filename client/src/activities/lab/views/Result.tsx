@@ -2,13 +2,12 @@ import { getOwn } from '@quorate/protocols/core';
 import { useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { formatRoute } from '../../../ui/platform/routes.js';
-import { markUpNodeName } from '../../../ui/text/sentence.js';
 import { isShowingNow } from '../../../workbench/actions/run-actions.js';
 import { ClusterView } from '../../../workbench/ClusterView.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import { getTimeline } from '../../../workbench/stores/timeline.js';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
-import { findOutcome } from '../progress.js';
+import { findOutcome, getPredictions } from '../progress.js';
 import { labsText } from '../text.js';
 import { RestartRound } from './Confirmation.js';
 import type { LabViewProps } from './lab-view.js';
@@ -68,19 +67,33 @@ export function Result({ view }: LabViewProps) {
   );
 }
 
-function Feedback({ view: { round, getPrediction } }: LabViewProps) {
+function Feedback({ view: { round, shared, progress, isAlone, getPrediction } }: LabViewProps) {
   const text = labsText.value;
   const { question, choices } = round.text();
   const [chosen, correct] = [getOwn(choices, getPrediction() ?? ''), choices[round.answer]];
   if (chosen === undefined || correct === undefined) return null;
+  const predictions = Object.values(getPredictions(shared.answers, progress.round));
+  // The correct choice comes first, and the member's own follows it unless it is the same.
+  const shown = [...new Set([round.answer, getPrediction()])].flatMap((id) => {
+    const count = predictions.filter((each) => each === id).length;
+    return Object.entries(choices).flatMap(([each, choice]) => (each === id ? { choice, count } : []));
+  });
   return (
     <div class="lab-feedback">
-      <TextWithTerms text={`${question} ${markUpNodeName(correct.label)}.`} />
-      <TextWithTerms text={chosen.reply}>
-        <strong data-correct={chosen === correct}>
-          {chosen === correct ? `✓ ${text.predictedCorrectly}` : `✗ ${text.predictedOther(chosen.label)}`}.
-        </strong>{' '}
-      </TextWithTerms>
+      <TextWithTerms text={question} />
+      {shown.map(({ choice, count }) => (
+        <p key={choice.label} class="lab-choice" data-correct={choice === correct}>
+          <strong>
+            {choice === correct ? '✓' : '✗'} {choice.label}
+          </strong>
+          <span class="muted">
+            {[!isAlone && text.people(count), choice === chosen && text.ownPrediction]
+              .filter(Boolean)
+              .join(' · ')}
+          </span>
+        </p>
+      ))}
+      <TextWithTerms text={chosen.reply} />
       {round.ruleSwitch !== undefined && (
         <a href={formatRoute('lesson', round.ruleSwitch)} target="_blank" rel="noopener">
           {text.ruleSwitch} ↗

@@ -67,10 +67,18 @@ type QuestionProps = {
   readonly onChoose: ((choice: string) => void) | null;
   /** Leaves more space for a figure on a phone and on the projector. */
   readonly isDense?: boolean;
+  /** Returns what to show at the end of a choice, such as how many have chosen it. */
+  readonly annotate?: ((choice: string) => string | false) | undefined;
 };
 
 /** Shows a step's question and its choices. Renders nothing if the step has no question. */
-export function StepQuestion({ text: { question, choices = {} }, chosen, onChoose, isDense }: QuestionProps) {
+export function StepQuestion({
+  text: { question, choices = {} },
+  chosen,
+  onChoose,
+  isDense,
+  annotate,
+}: QuestionProps) {
   if (question === undefined) return null;
   return (
     <fieldset class="step-question" tabindex={-1} disabled={onChoose === null}>
@@ -84,6 +92,7 @@ export function StepQuestion({ text: { question, choices = {} }, chosen, onChoos
             <span>
               <ColouredSentence text={label} />
             </span>
+            {annotate?.(id) && <small>{annotate(id)}</small>}
           </button>
         ))}
       </div>
