@@ -111,7 +111,7 @@ it.each([
     '## ',
     'Add the text marked <!-- figure8 -->',
   ],
-  ['a wrong number', /2(?=: .*-- failover)/, '3', '-- failover', 'Start this heading with "Round 2: "'],
+  ['a wrong number', /1(?=: .*-- failover)/, '3', '-- failover', 'Start this heading with "Round 1: "'],
   ['a missing goal', /#.*goal elect[^#]*/, '', '-- failover', 'Add the text marked <!-- goal elect -->'],
   ['a repeated goal', 'goal commit ', 'goal elect', 'goal elect-->', 'Unknown or repeated name "goal elect"'],
   [
@@ -152,7 +152,7 @@ it.each([
 });
 
 it.each([
-  ['another round', '-- failover', '-- election', 'Expected round 2, marked <!-- failover -->'],
+  ['another round', '-- failover', '-- election', 'Expected round 1, marked <!-- failover -->'],
   ['no solution', /.*-- solution.*/, '', 'Add the text marked <!-- solution -->'],
   ['other rounds to skip', /.*-- skip.*/, '', 'Add the text marked <!-- skip -->'],
 ])('reports teaching notes that have %s', (_, before, after, message) => {

@@ -7,8 +7,8 @@ import { getItemOrThrow, openTab, type Tab } from '../support/tabs.js';
 
 const names = ['Ada', 'Jun', 'Kim', 'Lea', 'Noor', 'Sam', 'Ana', 'Dev', 'Minji', 'Tom', 'Eve', 'Raj'];
 const verdicts = [
-  'Committed in three phases',
   'A view change replaced the primary',
+  'Committed in three phases',
   'Agreement held',
   'Agreement violated',
   'Two quorums share two replicas',
@@ -84,9 +84,9 @@ test('three groups finish Break PBFT at their own pace while the teacher presses
 
   await test.step('the groups drift apart, and one restarts a round', async () => {
     const restartAndSolve = restarting.playRound(async (group) => {
-      await group.untilGoal('propose');
+      await group.untilGoal('commit');
       await group.chooseFromMenu('Restart round');
-      await expect.poll(async () => (await group.untilGoal('propose')).attempt).toBe(2);
+      await expect.poll(async () => (await group.untilGoal('commit')).attempt).toBe(2);
       await getSolution('break-pbft', 1)(group);
     });
     await Promise.all([playRounds(fast, 1, 2), restartAndSolve]);
@@ -101,6 +101,7 @@ test('three groups finish Break PBFT at their own pace while the teacher presses
   await seat(latecomer);
 
   const finishAfterStarterLeaves = async (): Promise<void> => {
+    await playRounds(slow, 1);
     await slow.playRound(async (group) => {
       const { players } = await group.untilGoal('propose');
       // `startRound` pressed Start on the first open page.
@@ -108,7 +109,7 @@ test('three groups finish Break PBFT at their own pace while the teacher presses
       await group.reopen(...players);
       await group.decideByHand();
     });
-    await playRounds(slow, 2, 3, 4, 5);
+    await playRounds(slow, 3, 4, 5);
   };
   await Promise.all([
     playRounds(fast, 3, 4, 5),

@@ -44,8 +44,6 @@ test('the last member of a group restarts a lab’s round with spare nodes @full
   server,
 }) => {
   const { teacher, group } = await openLab(context, server.url, 'crash-raft', 3);
-  await group.chooseFromMenu('Skip round');
-  for (const each of group.openPages) await expect(each.locator('.lab')).toHaveAttribute('data-round', '2');
   await group.startRound();
   const { players } = await group.untilGoal('elect');
   await group.close(...players.slice(1));

@@ -125,7 +125,7 @@ test('students choose their table, and the projector follows the teacher to the 
   await press(latecomer, /^Group 5/);
   await expect(latecomer.getByRole('heading')).toHaveText('Waiting for confirmation');
   await press(getItemOrThrow(students, 0), 'Confirm');
-  for (const page of students) await page.getByText('The term of the last entry').click();
+  for (const page of students) await page.getByText('Usually the first one whose timer runs out').click();
   await expect(projector.locator('.group-row')).toContainText('3 of 4 answered');
 
   await latecomer.getByRole('button', { name: 'Call the teacher' }).click();
@@ -136,7 +136,7 @@ test('students choose their table, and the projector follows the teacher to the 
   await press(teacher, 'Clear the call');
   await expect(latecomer.getByText('Your group has called the teacher.')).toBeHidden();
   await press(teacher, 'Show on projector');
-  await expect(projector.getByText('The term of the last entry')).toBeVisible();
+  await expect(projector.getByText('Usually the first one whose timer runs out')).toBeVisible();
   await press(teacher, '← All groups');
   // The group's screen has a menu too, which closes with it.
   await expect(teacher.locator('.group-row')).toBeVisible();
@@ -144,7 +144,7 @@ test('students choose their table, and the projector follows the teacher to the 
   await press(teacher, /^Round 3/);
   await expect(projector.locator('.group-row')).toContainText('Round 3');
   await press(teacher, 'Compare results');
-  await expect(projector.locator('.class-prediction')).toHaveText([/0$/, /3$/, /0$/]);
+  await expect(projector.locator('.class-prediction')).toHaveText([/0$/, /0$/, /3$/]);
   await press(teacher, 'Reveal the answer');
   await expect(projector.getByText('✓ correct')).toBeVisible();
   await press(teacher, 'Round 2');
@@ -160,7 +160,7 @@ test('students choose their table, and the projector follows the teacher to the 
   await press(teacher, '← Lobby');
   await expect(projector.getByRole('heading', { name: 'Scan to join' })).toBeVisible();
   const csv = await readDownload(teacher, () => press(teacher, 'Save the class record'));
-  expect(csv).toMatch(/,5,".*","The term of the last entry",true,,3,/);
+  expect(csv).toMatch(/,5,".*","Usually the first one whose timer runs out",true,,3,/);
   await press(teacher, 'Work in groups…');
   await expect(teacher.getByRole('heading', { name: '4 students, 1 group' })).toBeVisible();
   await press(teacher, '← Back');
@@ -175,34 +175,34 @@ test('the projector shows a run’s final picture after the activity has ended @
   const teacher = host.page;
   const { page: projector } = await openTab(context, `${server.url}/?room=${await host.code()}&watch=1`);
   await group.startRound();
+  await getSolution('crash-raft', 1)(group);
+  await group.untilResult();
+  await press(teacher, 'Compare results');
+  await press(teacher, 'Round 1');
+  await expect(teacher.getByRole('button', { name: 'Show the picture' })).toBeVisible();
+  await expect(projector.locator('.group-results')).toContainText('1 group');
+  await group.proceed(/Next round/);
+  for (const page of group.openPages) await expect(page.locator('.lab')).toHaveAttribute('data-round', '2');
+  await press(teacher, '← All groups');
+
+  await group.startRound();
   await teacher.getByRole('button', { name: 'Group 1' }).click();
   await expect(teacher.locator('.nodes-picture')).toContainText('RequestVote', { timeout: 60_000 });
   await press(teacher, '← All groups');
   await press(teacher, 'Compare results');
+  await press(teacher, 'Round 2');
   // The order of the seats varies, and only the first player has to refuse because of the candidate's log.
   const { players } = await group.untilGoal('vote');
   await press(group.pageOf(getItemOrThrow(players, 0)), 'Grant my vote');
-  await expect(teacher.getByText('1 broke this rule: Refuse a candidate whose log is behind')).toBeVisible();
+  await expect(teacher.getByText('1 broke this rule: A node refuses a candidate whose log')).toBeVisible();
   await expect(projector.getByText('broke this rule')).toBeHidden();
-  await press(teacher, '← All groups');
-  await teacher.evaluate(() => window.quorate.groups.moveTo(2));
-  for (const page of group.openPages) await expect(page.locator('.lab')).toHaveAttribute('data-round', '2');
-  await group.startRound();
-  await getSolution('crash-raft', 2)(group);
-  await group.untilResult();
-  await press(teacher, 'Compare results');
-  await press(teacher, 'Round 2');
-  await expect(teacher.getByRole('button', { name: 'Show the picture' })).toBeVisible();
-  await expect(projector.locator('.group-results')).toContainText('1 group');
-  await group.proceed(/Next round/);
-  await expect(group.pageOf().locator('.lab')).toHaveAttribute('data-round', '3');
 
   await press(teacher, 'End the activity');
   await teacher.getByRole('dialog').getByRole('button', { name: 'End the activity' }).click();
   await teacher.getByRole('button', { name: 'Teach a lesson…' }).waitFor();
   await teacher.reload();
   await press(teacher, 'Compare results');
-  await press(teacher, 'Round 2');
+  await press(teacher, 'Round 1');
   await press(teacher, 'Show the picture');
   await expect(projector.locator('.final-picture')).toContainText(/leader.*t\d+ pizza/);
   await expect(projector.getByRole('main')).toContainText(

@@ -13,12 +13,6 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   server,
 }) => {
   const { group } = await openLab(context, server.url, 'crash-raft', 3);
-  await group.chooseFromMenu('Skip round');
-  await Promise.all(
-    group.openPages
-      .slice(1)
-      .map((page) => expect(page.getByText('Ada ended the round for the group.')).toBeVisible()),
-  );
   for (const page of group.openPages)
     await expect(page.getByRole('heading', { name: 'Force an election' })).toBeVisible();
   for (const [i, page] of group.openPages.entries()) {
@@ -34,7 +28,7 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   const [leader, follower] = await findRoles(group, 'elect', 'leader');
   await expect(group.pageOf(leader).locator('.logs-picture')).toBeInViewport({ ratio: 1 });
   await expect(group.pageOf(leader).locator('.action-bar')).toBeInViewport({ ratio: 1 });
-  await getSolution('crash-raft', 2)(group);
+  await getSolution('crash-raft', 1)(group);
   await context.addInitScript(() => {
     new MutationObserver(() => {
       if (document.querySelector('.lab-goal-bar')?.textContent.includes('Your turn'))
@@ -61,6 +55,14 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   await expect(group.pageOf(leader).locator('.lab-verdict')).toBeVisible();
   await group.pageOf(follower).getByRole('button', { name: 'Continue without waiting' }).click();
   await expect(group.pageOf(leader).getByText('This round starts a new cluster')).toBeVisible();
+
+  const skipper = group.pageOf();
+  await group.chooseFromMenu('Skip round');
+  await Promise.all(
+    group.openPages
+      .filter((page) => page !== skipper)
+      .map((page) => expect(page.getByText('Ada ended the round for the group.')).toBeVisible()),
+  );
 });
 
 test('the teacher opens a lab’s sheet, whose notes no page of the room downloads', async ({
@@ -85,7 +87,7 @@ test('a lab that is taller than the window scrolls, and its footer does not cove
   server,
 }) => {
   await page.setViewportSize({ width: 390, height: 540 });
-  await page.goto(`${server.url}/playground/?lab=crash-raft&round=2`);
+  await page.goto(`${server.url}/playground/?lab=crash-raft`);
   await page.locator('.step-choices button').first().click();
   await page.getByRole('button', { name: 'Start round', exact: true }).click();
   await expect(page.locator('.action-bar')).toBeVisible();

@@ -96,6 +96,10 @@ test('a lesson, a lab and the record take at most 20 clicks, all in view, and ea
     await click('Work in groups…');
     for (const page of phones) await getButton(page, /^Group 1/).click();
     await click('Start: Crash Raft');
+    // The call for help comes from the round by hand.
+    await expect(ada.locator('.lab')).toBeVisible(stepTimeout);
+    await teacher.evaluate(() => window.quorate.groups.moveTo(2));
+    for (const page of phones) await expect(page.locator('.lab')).toHaveAttribute('data-round', '2');
     await ada.locator('.step-choices button').first().click();
     await expect(teacher.locator('.group-row')).toContainText('1 of 3 answered');
     await expect(teacher.locator('.group-node.is-down')).toHaveCount(0);

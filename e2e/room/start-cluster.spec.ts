@@ -267,7 +267,7 @@ test('a friend replaces a spare, and changes the protocol, admits another and st
   const chooser = minji.getByRole('dialog');
   expect(await chooser.evaluate((dialog) => dialog.scrollHeight - dialog.clientHeight)).toBe(0);
   await press(minji, 'Start: Crash Raft');
-  await jun.getByText('The term of the last entry').click();
+  await jun.getByText('Usually the first one whose timer runs out').click();
   await expect(jun.getByText('Waiting for a prediction from Minji.')).toBeVisible();
   await jun.locator('.top-bar summary').click();
   await press(jun, 'End the activity…');

@@ -21,21 +21,25 @@ describe.each([
   {
     id: 'break-pbft',
     lab: breakPbft,
+    round: 2,
     answers: {
       propose: 'propose',
       prepare: 'prepare prepare prepare',
       commit: 'commit wait wait wait',
       viewChange: 'nothing nothing nothing wait',
-      newView: 'tea',
+      newView: 'free',
+      checkNewView: 'enter enter enter',
       prepareAgain: 'prepare prepare prepare',
       commitAgain: 'commit commit commit commit',
       execute: 'execute execute wait wait',
       explain: 'disagree disagree disagree disagree',
+      cheat: 'reject reject reject reject',
     },
   },
   {
     id: 'crash-raft',
     lab: crashRaft,
+    round: 2,
     answers: {
       vote: 'grant refuse refuse refuse',
       rival: 'refuse wait',
@@ -51,6 +55,7 @@ describe.each([
   {
     id: 'agree-with-paxos',
     lab: agreeWithPaxos,
+    round: 3,
     answers: {
       promise: 'promise promise promise',
       count: 'wait',
@@ -76,7 +81,7 @@ describe.each([
       synchronize: 'store store',
     },
   },
-])('the round by hand of $id', ({ id, lab, round = 1, answers }) => {
+])('the round by hand of $id', ({ id, lab, round, answers }) => {
   const steps = Object.keys(answers);
 
   /** Plays the round at a table, and checks that its first attempt solves it. */

@@ -51,6 +51,6 @@ it.each([2, 3])('Break PBFT is finished by a group of %i with spare nodes', asyn
   const sim = createSimulatedRoom(size + 1, size, { hasSpares: true });
   await sim.waitFor(sim.host.quorate.groups.split(size));
   expect(await playRoomLab(sim, 'break-pbft')).toEqual([
-    ['committed', 'replaced', 'held', 'violated', 'explained'],
+    ['replaced', 'committed', 'held', 'violated', 'explained'],
   ]);
 });

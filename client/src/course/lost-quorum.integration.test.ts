@@ -5,10 +5,10 @@ import { playSoloRound } from '../../testing/labs/solo-lab.js';
 import { findLab } from './curriculum.js';
 
 it.each([
-  ['agree-with-paxos', 3, 'crash', 'first'],
-  ['crash-raft', 2, 'elect', 'oldLeader'],
+  ['agree-with-paxos', 4, 'crash', 'first'],
+  ['crash-raft', 1, 'elect', 'oldLeader'],
   ['recover-zab', 3, 'crash', 'oldLeader'],
-  ['break-pbft', 2, 'replace', 'oldPrimary'],
+  ['break-pbft', 1, 'commit', 'oldPrimary'],
 ])('%s, round %i, names the node to restart after one crash too many', async (id, round, goal, fact) => {
   const lab = findLab(id);
   assert(lab !== undefined, 'the lab is missing');

@@ -22,12 +22,12 @@ async function openRound(round: number) {
 }
 
 test('a group moves on when all have pressed Next round, one of them with a new key', async () => {
-  const { group, wait, listStudents, returnWithNewKeys } = await openRound(2);
-  const { facts } = await wait(group.playRound(getSolution('crash-raft', 2)));
+  const { group, wait, listStudents, returnWithNewKeys } = await openRound(1);
+  const { facts } = await wait(group.playRound(getSolution('crash-raft', 1)));
   await returnWithNewKeys([String(facts['oldLeader'])]);
   expect(group.driverOf().readiness.awaited.toSorted()).toEqual(listStudents().sort());
   await wait(group.markReady(listStudents()));
-  await wait(group.until(() => group.progress.round === 3));
+  await wait(group.until(() => group.progress.round === 2));
   expect(group.driverOf().store.read().members).toEqual(listStudents());
 });
 
@@ -44,8 +44,8 @@ test('every page names the nodes whose disks are gone, and a new run includes th
 });
 
 test('a table whose browsers all forget everything keeps its seats, round and verdicts', async () => {
-  const { sim, group, wait, listStudents, returnWithNewKeys } = await openRound(1);
-  const { verdicts } = await wait(group.playRound(getSolution('crash-raft', 1)));
+  const { sim, group, wait, listStudents, returnWithNewKeys } = await openRound(2);
+  const { verdicts } = await wait(group.playRound(getSolution('crash-raft', 2)));
   await wait(group.driverOf().open(5));
   for (let time = 0; time < 2; time += 1) {
     await wait(group.sleep(2_000));
@@ -58,24 +58,24 @@ test('a table whose browsers all forget everything keeps its seats, round and ve
 });
 
 test('a group that continues without an absent member does not wait for them again', async () => {
-  const { group, wait } = await openRound(2);
-  const { facts } = await wait(group.playRound(getSolution('crash-raft', 2)));
+  const { group, wait } = await openRound(3);
+  const { facts } = await wait(group.playRound(getSolution('crash-raft', 3)));
   await wait(group.markReady(group.driverOf().listPresent()));
   await wait(group.sleep(1_000));
   await wait(group.driverOf().proceed());
-  expect(group.progress).toMatchObject({ round: 3, absent: [facts['oldLeader']] });
+  expect(group.progress).toMatchObject({ round: 4, absent: facts['down'] });
   await wait(group.driverOf().restart());
   expect(group.progress.phase).toBe('setUp');
   await wait(group.gather());
-  await wait(group.untilGoal('survive'));
+  await wait(group.untilGoal('split'));
   await wait(group.driverOf().restart());
   expect(group.progress.players).toHaveLength(4);
   expect(group.progress.absent).toEqual([]);
 });
 
 test('a group does not wait for a member who has pressed Leave', async () => {
-  const { sim, group, wait } = await openRound(2);
-  await wait(group.playRound(getSolution('crash-raft', 2)));
+  const { sim, group, wait } = await openRound(1);
+  await wait(group.playRound(getSolution('crash-raft', 1)));
   await wait(group.gather());
   const leaver = sim.tab(4);
   leaver.room.leave();
@@ -84,5 +84,5 @@ test('a group does not wait for a member who has pressed Leave', async () => {
   await wait(group.sleep(1_000));
   await wait(group.markReady(group.driverOf().listPresent()));
   await wait(group.sleep(1_000));
-  expect(group.progress.round).toBe(3);
+  expect(group.progress.round).toBe(2);
 });

@@ -34,12 +34,12 @@ it('shows a step without playback promptly on a student’s page', async () => {
 
 it.each([
   ['get-the-message-through', 1, 200],
-  ['break-pbft', 2, 200],
+  ['break-pbft', 1, 200],
   // Raft's first election takes three message delays in slow motion, or five with PreVote.
   ['crash-raft', 3, 1_000],
   ['get-the-message-through', 5, 1_500],
   // This round also commits its first command in slow motion.
-  ['crash-raft', 2, 3_500],
+  ['crash-raft', 1, 3_500],
 ])('sets up %s, round %i, within %i ms', async (id, round, withinMs) => {
   const sim = createSimulatedRoom(5, 1, { isFast: true });
   await sim.waitFor(sim.host.quorate.groups.split(4));

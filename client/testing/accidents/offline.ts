@@ -220,7 +220,6 @@ export const offlinePresses: Scenarios = {
   'leaves the others’ attempt alone when the phone that was setting up a round returns': async (seed) => {
     const { room, idle, wait, driverOf, between } = await seatAtLab(seed, 'crash-raft');
     const starter = required(room.students[0]);
-    await room.waitFor(driverOf(starter).open(2));
     await idle(2_000);
     await room.waitFor(driverOf(starter).start());
     const unlucky = required(room.findOwner(required(getLab(starter).players[0])));

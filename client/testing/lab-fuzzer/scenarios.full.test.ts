@@ -68,7 +68,7 @@ async function playTo(id: string, round: number, step: string, size = 3, attenda
 
 describe('a locked phone', () => {
   it.each([
-    ['crash-raft', 2, 'elect', 'other', 'elected'],
+    ['crash-raft', 1, 'elect', 'other', 'elected'],
     ['crash-raft', 4, 'split', 'main', 'overwritten'],
     [broadcastLab, 1, 'broadcast', 'main', 'partial'],
     [broadcastLab, 1, 'crash', 'main', 'partial'],
@@ -82,7 +82,7 @@ describe('a locked phone', () => {
   it('does not decide a round if it is unlocked 5 s after the teacher resumes', async () => {
     const { room, main, other, others, pageOf, lockFor, wait, getStep, playUntil } = await playTo(
       'crash-raft',
-      2,
+      1,
       'elect',
     );
     const slow = pageOf(other).tab;
@@ -125,13 +125,13 @@ describe('a locked phone', () => {
   });
 
   it('keeps a lease on a slowed clock', async () => {
-    const { main, others, lockFor, playUntil } = await playTo('agree-with-paxos', 4, 'write');
+    const { main, others, lockFor, playUntil } = await playTo('agree-with-paxos', 5, 'write');
     await lockFor(300_000, main, ...others);
     await playUntil('stale');
   });
 
   it('does not keep the only other member of a study group from continuing', async () => {
-    const { room, pageOf, wait, getStep } = await playTo('crash-raft', 2, 'predict', 2, {
+    const { room, pageOf, wait, getStep } = await playTo('crash-raft', 1, 'predict', 2, {
       isStudyGroup: true,
     });
     room.host.setHidden(true);
@@ -199,7 +199,7 @@ it.each([
   [1, 6_000],
   [2, 7_500],
 ])('can force an election after the traffic of seat %i has stalled for %i ms', async (seat, ms) => {
-  const { room, main, others, pageOf, wait, playUntil } = await playTo('crash-raft', 2, 'elect');
+  const { room, main, others, pageOf, wait, playUntil } = await playTo('crash-raft', 1, 'elect');
   room.stall(pageOf([main, ...others.toReversed()][seat]).tab, ms);
   await wait(20_000);
   await playUntil('elected');
@@ -257,7 +257,7 @@ it('does not count a reload during the set-up as the crash of a node', async () 
 });
 
 it('does not count an election during the set-up as the forced one', async () => {
-  const { table, main, other, pageOf, wait, playUntil, getStep } = await playTo('crash-raft', 2, 'setUp');
+  const { table, main, other, pageOf, wait, playUntil, getStep } = await playTo('crash-raft', 1, 'setUp');
   const control = requireControl(pageOf(main).driver.cluster);
   const broadcast = control.broadcast.bind(control);
   control.broadcast = async (...request) => {
@@ -283,7 +283,7 @@ it('ignores the broadcast of a latecomer, whose copies are not held', async () =
 
 describe('a wrong move', () => {
   it('solves the election if it transfers the leadership', async () => {
-    const { room, control, other, playUntil } = await playTo('crash-raft', 2, 'elect');
+    const { room, control, other, playUntil } = await playTo('crash-raft', 1, 'elect');
     await room.waitFor(control.transferLeadership(other));
     await playUntil('elected');
   });

@@ -10,8 +10,8 @@ const recoverZab: readonly RoundScript[] = [
     await group.submit(String(players[1] ?? spares[0]), 'tea');
   },
   async (group) => {
-    const [leader, follower] = await findRoles(group, 'copy', 'oldLeader');
-    await group.press(follower, 'receive');
+    const [leader] = await findRoles(group, 'copy', 'oldLeader');
+    await group.press(null, 'receive');
     await group.untilGoal('crash');
     await group.close(leader);
   },
@@ -52,13 +52,13 @@ const getTheMessageThrough: readonly RoundScript[] = [
 ];
 
 const crashRaft: readonly RoundScript[] = [
-  (group) => group.decideByHand(),
   async (group) => {
     const [leader, follower] = await findRoles(group, 'elect', 'leader');
     await group.close(leader);
     await group.untilGoal('commit');
     await group.submit(follower, 'tea');
   },
+  (group) => group.decideByHand(),
   async (group) => {
     const [leader, last, followers] = await findRoles(group, 'survive', 'leader');
     await group.close(...followers.slice(-Math.floor(followers.length / 2)));
@@ -103,12 +103,14 @@ export function splitVotes(note: string, labels: readonly string[]): number {
 const equivocate: RoundScript = (group) => group.decideByHand({ pick: splitVotes });
 
 export const breakPbft: readonly RoundScript[] = [
-  (group) => group.decideByHand(),
   async (group) => {
-    const [primary, backup] = await findRoles(group, 'replace', 'oldPrimary');
-    await group.close(primary);
+    const [primary, backup] = await findRoles(group, 'commit', 'oldPrimary');
     await group.submit(backup, 'pizza');
+    await group.untilGoal('replace');
+    await group.close(primary);
+    await group.submit(backup, 'tea');
   },
+  (group) => group.decideByHand(),
   equivocate,
   equivocate,
   async (group) => {
@@ -122,7 +124,7 @@ export const breakPbft: readonly RoundScript[] = [
 ];
 
 const agreeWithPaxos: readonly RoundScript[] = [
-  (group) => group.decideByHand(),
+  async (group) => group.submit(String((await group.untilGoal('propose')).players[0]), 'pizza'),
   async (group) => {
     const { players } = await group.untilGoal('propose');
     await group.submit(String(players[0]), 'pizza');
@@ -134,6 +136,7 @@ const agreeWithPaxos: readonly RoundScript[] = [
     await group.untilGoal('choose');
     await group.press(first, 'sendAccept');
   },
+  (group) => group.decideByHand(),
   async (group) => {
     const [first, , others] = await findRoles(group, 'crash', 'first');
     await group.close(first);

@@ -200,7 +200,7 @@ const byzantineReasons: Claims = {
       2 * real.quorum - real.voters.length,
   'Forged votes fail the signature check, but the forger’s own vote counts': ({ real }) =>
     real.running.some(({ strategies }) => strategies.includes('forge-votes')),
-  '# of # matching votes are enough': (clause) => isQuorum(clause) && !hasNeededViewChange(clause),
+  'A quorum needs only # of # nodes': (clause) => isQuorum(clause) && !hasNeededViewChange(clause),
   'It still got # votes, but # faulty nodes could have stopped it': (clause) =>
     clause.n === clause.real.quorum && clause.m === countFaulty(clause.real) && !hasNeededViewChange(clause),
   'It stalled until a view change made @ the primary': (clause) => hasWaitedForElection(clause, clause.a),

@@ -33,8 +33,7 @@ function findFirstPage(group: RoomPlayers): string | undefined {
 describe('a lab in a group', () => {
   it('shows the result to a member who reopens their tab afterwards', () =>
     withGroup(3, async (group) => {
-      await group.driverOf().open(2);
-      const { facts } = await group.playRound(solve(2));
+      const { facts } = await group.playRound(solve(1));
       await group.gather();
       expect(group.driverOf(String(facts['oldLeader'])).progress).toMatchObject({ phase: 'result', facts });
     }));
@@ -53,27 +52,30 @@ describe('a lab in a group', () => {
 
   it('stays at a result until every player is ready', () =>
     withGroup(3, async (group) => {
-      const { players } = await group.playRound(solve(1));
+      await group.driverOf().open(2);
+      await group.gather();
+      const { players } = await group.playRound(solve(2));
       await group.markReady(players.slice(1));
       await group.sleep(10_000);
       expect(group.progress.phase).toBe('result');
       await group.markReady(players.slice(0, 1));
-      await group.until(() => group.progress.round === 2);
+      await group.until(() => group.progress.round === 3);
     }));
 
   it('can leave a result without a player who is absent', () =>
     withGroup(3, async (group) => {
-      await group.driverOf().open(2);
-      await group.playRound(solve(2));
+      await group.playRound(solve(1));
       await group.driverOf().proceed();
-      expect(group.progress).toMatchObject({ round: 3, phase: 'predict' });
+      expect(group.progress).toMatchObject({ round: 2, phase: 'predict' });
     }));
 
   it('repeats a solved round with rotated players', () =>
     withGroup(4, async (group) => {
-      const { players } = await group.playRound(solve(1));
+      await group.driverOf().open(2);
+      await group.gather();
+      const { players } = await group.playRound(solve(2));
       await group.driverOf().restart();
-      await solve(1)(group);
+      await solve(2)(group);
       await group.sleep(10_000);
       expect(group.progress).toMatchObject({
         phase: 'result',
@@ -83,11 +85,10 @@ describe('a lab in a group', () => {
     }));
 
   it.each([
-    ['restart', (driver: LabDriver) => driver.restart(), { round: 2, attempt: 2 }],
+    ['restart', (driver: LabDriver) => driver.restart(), { round: 1, attempt: 2 }],
     ['skip', (driver: LabDriver) => driver.open(3), { round: 3, phase: 'predict' }],
   ])('keeps a %s that is concurrent with another page’s steps', (_, interrupt, expected) =>
     withGroup(3, async (group) => {
-      await group.driverOf().open(2);
       await group.driverOf().start();
       await group.until(() => group.progress.phase === 'play');
       await group.sleep(1_000);
@@ -111,36 +112,36 @@ describe('a lab in a group', () => {
 
   it('starts once if every member presses Start at the same time', () =>
     withGroup(3, async (group) => {
+      await group.driverOf().open(2);
+      await group.gather();
       await Promise.all(
         group
           .driverOf()
           .listPresent()
           .map((node) => group.driverOf(node).start()),
       );
-      await solve(1)(group);
+      await solve(2)(group);
       expect(await group.untilResult()).toMatchObject({ isSolved: true, attempt: 1 });
     }));
 
   it('can start without a member who closed their tab while it was setting up the round', () =>
     withGroup(4, async (group) => {
-      await group.driverOf().open(2);
       await group.driverOf().start();
       await group.until(() => group.driverOf().cluster.readStatus().run !== null);
       const starter = await group.until(() => findFirstPage(group));
       await group.close(starter);
       await group.until(() => group.progress.phase === 'predict');
       expect(group.progress.setback).toEqual({ cause: 'absent' });
-      expect((await group.playRound(solve(2))).players).toHaveLength(3);
+      expect((await group.playRound(solve(1))).players).toHaveLength(3);
     }));
 
   it('gives up a set-up that does not finish, and blames nobody', () =>
     withGroup(4, async (group, sim) => {
       for (const tab of sim.openTabs) loseMessages(tab, 50_000);
-      await group.driverOf().open(2);
       await group.driverOf().start();
       await group.until(() => group.progress.phase === 'predict');
       expect(group.progress.setback).toEqual({ cause: 'timeout' });
-      expect((await group.playRound(solve(2))).isSolved).toBe(true);
+      expect((await group.playRound(solve(1))).isSolved).toBe(true);
     }));
 
   it('records a goal on another page if the first one never does', () =>
@@ -155,8 +156,6 @@ describe('a lab in a group', () => {
 
   it('repeats the set-up in the visible tab if the others are hidden meanwhile', () =>
     withGroup(3, async (group, sim) => {
-      // The first round's set-up would end before the next tick.
-      await group.driverOf().open(2);
       await group.driverOf().start();
       const first = await group.until(() => group.driverOf().cluster.readStatus().run ?? false);
       const starter = await group.until(() => findFirstPage(group));
@@ -167,7 +166,6 @@ describe('a lab in a group', () => {
 
   it('continues when the leader’s phone sleeps instead of closing its tab', () =>
     withGroup(3, async (group) => {
-      await group.driverOf().open(2);
       await group.driverOf().start();
       const [leader, follower] = await findRoles(group, 'elect', 'leader');
       group.tabOf(leader).freeze();
@@ -177,24 +175,25 @@ describe('a lab in a group', () => {
 
   it('lets a latecomer play from the next round', () =>
     withGroup(3, async (group, sim) => {
+      await group.driverOf().open(2);
+      await group.gather();
       const late = sim.tab(4).id;
       const first = await group.playRound(async () => {
         sim.tab(4).open();
         await group.until(() => sim.host.room.reachability.isKnown(late));
         await sim.host.quorate.groups.join(1, late);
         await group.reopen(late);
-        await solve(1)(group);
+        await solve(2)(group);
       });
       expect(first.players).not.toContain(late);
       await group.gather();
-      await group.driverOf().open(2);
-      expect((await group.playRound(solve(2))).players).toContain(late);
+      await group.driverOf().open(3);
+      expect((await group.playRound(solve(3))).players).toContain(late);
     }));
 
   it.each(['member', 'teacher'])('stops the run while a %s has paused', (who) =>
     withGroup(3, async (group, sim) => {
       const { groups } = sim.host.quorate;
-      await group.driverOf().open(2);
       await group.driverOf().start();
       const [leader] = await findRoles(group, 'elect', 'leader');
       await (who === 'teacher' ? groups.setPaused(true) : group.driverOf().context.stage.pause());
@@ -221,6 +220,8 @@ describe('a lab in a group', () => {
 
   it('can restart after a member has recorded a goal that does not exist', () =>
     withGroup(3, async (group) => {
+      await group.driverOf().open(2);
+      await group.gather();
       const { lab, progress, store } = group.driverOf();
       expect(() => completeGoal(lab, progress, { verdict: 'constructor' })).toThrow('is not one of');
       await store.record({
@@ -231,15 +232,17 @@ describe('a lab in a group', () => {
       });
       await group.sleep(3_000);
       await group.driverOf().restart();
-      await solve(1)(group);
+      await solve(2)(group);
       expect((await group.untilResult()).isSolved).toBe(true);
     }));
 
   it('replaces an absent member with a spare node if too few are present', () =>
     withGroup(3, async (group, sim) => {
+      await group.driverOf().open(2);
+      await group.gather();
       await group.close(sim.tab(3).id);
       await group.until(() => group.driverOf().listPresent().length === 2);
-      expect(await group.playRound(solve(1))).toMatchObject({
+      expect(await group.playRound(solve(2))).toMatchObject({
         verdict: 'committed',
         players: [sim.tab(2).id, sim.tab(1).id],
         spares: [0, 1].map((slot) => sim.tab(1).spares.get(slot)?.id),

@@ -3,6 +3,7 @@ import { stripTerms } from '../../activities/glossary/terms.js';
 import type { Lab, Round } from '../../activities/lab/lab.js';
 import { allowance, countScreens, estimateMinutes } from '../../activities/lab/lab.js';
 import { labsText } from '../../activities/lab/text.js';
+import { getChoiceLetter } from '../../activities/lesson/step-text.js';
 import { groupsText } from '../../classroom/groups/text.js';
 import { getRoundNotes, type RoundNotes } from '../../course/teaching-notes.js';
 import { Button } from '../../ui/Button.js';
@@ -97,7 +98,9 @@ function RoundSection({ title, round, notes }: Entry) {
     if (answer === undefined) return [];
     const asked = goals[name]?.({});
     const correct = asked?.choices?.[answer];
-    return correct === undefined ? [] : stripTerms(`${asked?.question} ${correct.label}.`);
+    if (correct === undefined) return [];
+    const letter = getChoiceLetter(Object.keys(asked?.choices ?? {}).indexOf(answer));
+    return stripTerms(`${asked?.question} ${letter}: ${correct.label}.`);
   });
   return (
     <section>
@@ -109,9 +112,9 @@ function RoundSection({ title, round, notes }: Entry) {
         <strong>{text.prediction}</strong> {stripTerms(question)}
       </p>
       <ul class="sheet-choices">
-        {Object.entries(choices).map(([name, { label, reply }]) => (
+        {Object.entries(choices).map(([name, { label, reply }], i) => (
           <li key={name} data-correct={name === round.answer}>
-            {name === round.answer ? <strong>{label}.</strong> : `${label}.`}{' '}
+            {getChoiceLetter(i)}: {name === round.answer ? <strong>{label}.</strong> : `${label}.`}{' '}
             <span class="muted">{stripTerms(reply)}</span>
           </li>
         ))}

@@ -11,7 +11,7 @@ export const teacherSheet: typeof sheetText.value = {
   effort: (screens, { taps, waitSeconds }) => `화면 ${screens}개 · 터치 ${taps}번 · 대기 ${waitSeconds}초`,
   prediction: '예측:',
   solution: '풀이:',
-  rules: '잘못 결정하면 다음 설명 중 하나가 나옵니다.',
+  rules: '잘못 결정한 학생에게는 어긴 규칙을 보여 줍니다.',
   mistake: '흔한 실수:',
   discuss: '토론:',
   rehearse: '혼자 리허설하기',

@@ -14,7 +14,7 @@ export const sheetText = defineText('teacherSheet', {
     `${screens} screens · ${taps} taps · ${waitSeconds} s waiting`,
   prediction: 'Prediction:',
   solution: 'Solution:',
-  rules: 'A wrong decision gets one of these replies:',
+  rules: 'A wrong decision is answered with the rule that it breaks:',
   mistake: 'Watch for:',
   discuss: 'Discuss:',
   rehearse: 'Rehearse the lab alone',

@@ -14,7 +14,7 @@ test.each([
   ['leader', 'equivocating', /sent (?=.*an empty no-op to).*“tea” to .*Only one could get 3 votes/],
   ['student', 'equivocating', /sent a vote (?=.*for an empty no-op to).*for “tea” to /],
   ['student', 'forge-votes', /fail the signature check/],
-  ['student', 'silent', /no votes\. 3 of 4 matching votes are enough/],
+  ['student', 'silent', /no votes\. A quorum needs only 3 of 4 nodes/],
   ['leader', 'silent', /no votes\. It stalled until a view change made \w+ the primary/],
   ['student', 'colluding', /starts once 2 nodes collude/],
 ] as const)(

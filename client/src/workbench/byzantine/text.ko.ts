@@ -106,7 +106,7 @@ export const behaviour: typeof behaviourText.value = {
   withheld: about('표를 보내지 않습니다.'),
   forged: '남의 이름으로 낸 표는 서명 검사에서 걸러지고, 자기 이름으로 낸 표만 인정됩니다.',
   unknown: '다른 요청',
-  tolerated: (needed, of) => `${of}표 중 ${needed}표만 일치하면 됩니다.`,
+  tolerated: (needed, of) => `노드 ${of}개 중 ${needed}개만 있으면 정족수가 됩니다.`,
   onlyOne: (needed) => `둘 중 하나만 ${needed}표를 얻을 수 있습니다.`,
   replaced: '타임아웃 뒤 새 리더가 이어받았습니다.',
   stalled: (primary) => `뷰 변경으로 ${subject(primary)} 프라이머리가 된 뒤에야 커밋되었습니다.`,

@@ -126,7 +126,7 @@ export const behaviourText = defineText('behaviour', {
   withheld: conjugate('sends no votes', 'send no votes'),
   forged: 'Forged votes fail the signature check, but the forger’s own vote counts.',
   unknown: 'another request',
-  tolerated: (needed: number, of: number) => `${needed} of ${of} matching votes are enough.`,
+  tolerated: (needed: number, of: number) => `A quorum needs only ${needed} of ${of} nodes.`,
   onlyOne: (needed: number) => `Only one could get ${needed} votes.`,
   replaced: 'A new leader took over after a timeout.',
   stalled: (primary: string) => `It stalled until a view change made ${primary} the primary.`,

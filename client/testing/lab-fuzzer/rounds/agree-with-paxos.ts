@@ -64,6 +64,11 @@ function sendBothPhases({ first: at }: PaxosFacts, oracle: Oracle): readonly Mov
 }
 
 export const agreeWithPaxos = defineModels<PaxosFacts>({
+  'Choose a value': {
+    goals: { propose: { plan: (_, oracle) => [heal, { submit: 'pizza', at: pickOther(oracle) }] } },
+    remarks: { cut: nodeIsCutOff },
+    verdicts: { chosen },
+  },
   'Run Paxos by hand': { verdicts: { adopted: (_, oracle) => checkChosen(oracle, 'pizza') } },
   'Outbid a proposer': {
     goals: {
@@ -148,6 +153,11 @@ export const agreeWithPaxos = defineModels<PaxosFacts>({
     },
     verdicts: {
       stale: (facts, oracle) => ({
+        'the read returned an earlier write of another value':
+          facts.stale !== facts.value &&
+          oracle
+            .listCommitted()
+            .some(({ index, text }) => index < facts.index && text === `put /lunch ${facts.stale}`),
         'the leader answered a read after the write, and without it': oracle
           .list('note', facts.leader)
           .some(

@@ -2,7 +2,7 @@ import { without } from '../../../src/activities/stage/nodes.js';
 import type { ViewChangeFacts } from '../../../src/course/pbft/break-pbft/facts.js';
 import { decodeHistory, type SecretFacts } from '../../../src/course/pbft/break-pbft/facts.js';
 import type { Oracle } from '../oracle.js';
-import { type Claims, defineModels, pickOther, type RoundModel } from '../round-model.js';
+import { type Claims, defineModels, heal, pickOther, type RoundModel } from '../round-model.js';
 
 function listSlots(oracle: Oracle, node?: string) {
   return oracle.list('state', node).flatMap(({ observation }) => observation.slots?.shown ?? []);
@@ -84,6 +84,11 @@ export const breakPbft = defineModels<SecretFacts & ViewChangeFacts>({
           oracle.servers.filter((node) =>
             listSlots(oracle, node).some(({ epoch, phase }) => epoch === 0 && phase === 'prepared'),
           ).length === 1,
+        'a NEW-VIEW had three VIEW-CHANGEs and proposed nothing': oracle
+          .list('delivered')
+          .some(
+            ({ info }) => info.kind === 'NewView' && info.summary['viewChanges'] === 3 && info.entries === 0,
+          ),
         'tea has number 1': oracle
           .listStored()
           .some(({ index, text }) => index === 1 && text.includes('tea')),
@@ -92,6 +97,7 @@ export const breakPbft = defineModels<SecretFacts & ViewChangeFacts>({
   },
   'Replace the primary': {
     goals: {
+      commit: { plan: (_, oracle) => [heal, { submit: 'tea', at: pickOther(oracle) }] },
       replace: {
         plan: ({ oldPrimary }, oracle) => [
           { down: [oldPrimary] },

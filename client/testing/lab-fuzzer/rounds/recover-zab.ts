@@ -47,7 +47,7 @@ const verdicts: { readonly [verdict: string]: ZabClaims } = {
 };
 
 export const recoverZab = defineModels<ZabFacts>({
-  'Write to the tree': {
+  'Order two writes': {
     goals: {
       write: { plan: (_, oracle) => [heal, { submit: 'pizza', at: pickOther(oracle) }] },
       overwrite: { plan: ({ first }, oracle) => [heal, { submit: 'soup', at: pickOther(oracle, first) }] },

@@ -59,5 +59,5 @@ const notation: { readonly [lab: string]: readonly string[] } = {
   'crash-raft': ['t1 pizza', 'Append #3, rice', 'stored #3'],
   'agree-with-paxos': ['Accept 1, pizza', '1, pizza'],
   'recover-zab': ['(1, 2) tea', 'PROPOSAL #2, tea'],
-  'break-pbft': ['PREPARE #1, pizza'],
+  'break-pbft': ['PREPARE #1, pizza', 'NEW-VIEW', '3 × VIEW-CHANGE, none prepared'],
 };

@@ -168,7 +168,7 @@ async function startRound(sim: SimulatedRoom, lab: string, round: number) {
   await sim.waitFor(sim.host.quorate.groups.split(4));
   const [group = expect.fail('no group has started')] = await startRoomLab(sim, lab);
   await sim.waitFor(sim.host.quorate.groups.moveTo(round));
-  await sim.waitFor(group.until(() => group.progress.round === round));
+  await sim.waitFor(group.until(() => group.progress.move > 0));
   const play = <Result>(action: Promise<Result>) => sim.waitFor(action, labTimeoutMs);
   await play(group.gather());
   await play(group.driverOf().start());
@@ -182,22 +182,24 @@ async function startRound(sim: SimulatedRoom, lab: string, round: number) {
 describe('a lab without a quorum', () => {
   test('is highlighted with the spare to restart, if the primary and that spare have crashed', async () => {
     const sim = createSimulatedRoom(3, 1, { hasSpares: true, names: ['Prof', 'Cho', 'Dev'] });
-    const { group, play, readAfter } = await startRound(sim, 'break-pbft', 2);
-    const [primary] = await play(findRoles(group, 'replace', 'oldPrimary'));
+    const { group, play, readAfter } = await startRound(sim, 'break-pbft', 1);
+    const [primary] = await play(findRoles(group, 'commit', 'oldPrimary'));
     const [spare = ''] = group.progress.spares;
     await play(group.tabOf(primary).quorate.crash(primary));
-    expect(await readAfter(60_000)).toMatch(/^working: Round 2.* \| Dev crashed$/);
+    expect(await readAfter(60_000)).toMatch(/^working: Round 1.* \| Dev crashed · Step 1 of 2$/);
     await play(group.close(spare));
-    expect(await readAfter(10_000)).toMatch(/^working: Round 2.* \| Dev and Iris \(spare\) crashed$/);
+    expect(await readAfter(10_000)).toMatch(
+      /^working: Round 1.* \| Dev and Iris \(spare\) crashed · Step 1 of 2$/,
+    );
     expect(await readAfter(120_000)).toBe(
       'stuck: No quorum for 2 minutes: 2 of 4 nodes up, needs 3 | Dev and Iris (spare) crashed · Ask the group to restart Iris (spare)',
     );
-    expect(readRow(sim.host, true)).toMatch(/^working: Round 2[^|]* \| $/);
+    expect(readRow(sim.host, true)).toMatch(/^working: Round 1[^|]* \| Step 1 of 2$/);
     await play(group.tabOf(primary).quorate.groups.callTeacher(true));
     expect(await readAfter(2_000)).toMatch(/^stuck: Calling you .* \| No quorum .* restart Iris/);
     await play(group.tabOf(primary).quorate.groups.callTeacher(false));
     await play(group.reopen(spare));
-    expect(await readAfter(5_000)).toMatch(/^working: Round 2/);
+    expect(await readAfter(5_000)).toMatch(/^working: Round 1/);
   });
 
   test('is not highlighted while its goal is to lose the quorum, but half a minute into the next goal', async () => {
@@ -284,9 +286,9 @@ describe('a group in a lab', () => {
       const run = await sim.waitFor(
         ada.quorate.start({ protocol: 'raft', voters: members.map(({ id }) => id) }),
       );
-      await sim.waitFor(ada.quorate.groups.setLab({ ...initialProgress, revision: 1, phase, run }));
+      await sim.waitFor(ada.quorate.groups.setLab({ ...initialProgress, revision: 1, round: 2, phase, run }));
       for (const tab of [kim, lea]) tab.close();
-      expect(readAfter(120_000)).toMatch(/^working: Round 1.* Kim and Lea closed their tabs$/);
+      expect(readAfter(120_000)).toMatch(/^working: Round 2.* Kim and Lea closed their tabs$/);
       for (const tab of [ada, jun]) tab.close();
       expect(readAfter(10_000)).toMatch(/^working: No report/);
       expect(readAfter(60_000)).toMatch(/^working: No report for 1 minute/);

@@ -208,7 +208,7 @@ test('records how many members broke each rule by hand, and keeps the highest co
     [2, '0,99'],
     [1, ''],
   ] as const)
-    await apply(sim.tab(tab).quorate.groups.answer('mistakes/1', rules));
+    await apply(sim.tab(tab).quorate.groups.answer('mistakes/2', rules));
   expect(readRows('mistake')).toMatchObject([
     { group: 1, answers: 2, question: expect.stringContaining('a term older') },
     { group: 1, answers: 1, question: expect.stringContaining('the preceding entry') },

@@ -49,16 +49,32 @@ function remarkOnCutProposer({ stage }: Context) {
   return cut !== undefined && { name: 'cut', facts: { node: cut.node } };
 }
 
+function checkChosen(context: Context, verdict: string) {
+  const [chosen] = listStates(context).flatMap((state) => getPaxosNodeState(state).chosen ?? []);
+  return chosen !== undefined && { verdict, facts: { value: chosen.text } };
+}
+
+/* The normal case */
+
+export const chooseValue = defineRound<PaxosFacts>({
+  text: defineRoundText(prose, 'choose'),
+  effort: { taps: 10, waitSeconds: 3 },
+  answer: 'majority',
+  needsQuorum: true,
+  async setUp(stage, players) {
+    await start(stage, players, 100);
+    return {};
+  },
+  goals: { propose: { check: (context) => checkChosen(context, 'chosen'), remark: remarkOnCutProposer } },
+  finish,
+  verdicts: { chosen: 'solved' },
+});
+
 /* Duelling proposers */
 
 /** Returns the ballots that a majority has promised, in ascending order. */
 function listPromised({ history }: Context) {
   return history.listElections().map(({ node, epoch: ballot }) => ({ node, ballot }));
-}
-
-function checkChosen(context: Context, verdict: string) {
-  const [chosen] = listStates(context).flatMap((state) => getPaxosNodeState(state).chosen ?? []);
-  return chosen !== undefined && { verdict, facts: { value: chosen.text } };
 }
 
 /** Offers each proposer's waiting message. Sending it holds the other phase, so a proposer advances by one phase. */

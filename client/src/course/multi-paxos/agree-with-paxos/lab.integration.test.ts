@@ -135,6 +135,21 @@ describe('a lease', () => {
       await group.press(leader, 'read');
     }));
 
+  it.each(['pizza', 'soup'])('returns %s, the last value that its holder knows', async (stale) => {
+    const facts = await play(staleRead, 'stale', async (group) => {
+      const [first = ''] = (await group.untilGoal('slow')).players;
+      if (stale !== 'pizza') await group.submit(first, stale);
+      await group.sleep(10_000);
+      const [leader, other] = await slowLeader(group);
+      await group.cut(leader);
+      await group.submit(other, 'tea');
+      await group.press(leader, 'read');
+    });
+    expect(staleRead.text().verdicts['stale']?.explain(facts)).toContain(
+      `returned ${stale}, but tea had been`,
+    );
+  });
+
   it('ignores a write of the same value, and a read before the write', () =>
     play(staleRead, 'stale', async (group) => {
       const [leader, other] = await slowLeader(group);

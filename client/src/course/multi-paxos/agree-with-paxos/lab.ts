@@ -1,6 +1,6 @@
 import type { Lab } from '../../../activities/lab/lab.js';
 import { defineProse } from '../../../ui/text/prose.js';
-import { changeChosenValue, duel } from './ballots.js';
+import { changeChosenValue, chooseValue, duel } from './ballots.js';
 import { paxosByHand } from './by-hand.js';
 import prose from './en.md';
 import { staleRead } from './stale-read.js';
@@ -11,5 +11,5 @@ export const agreeWithPaxos: Lab = {
   protocol: 'multi-paxos',
   minPlayers: 3,
   simulatedPlayers: 4,
-  rounds: [paxosByHand, duel, changeChosenValue, staleRead],
+  rounds: [chooseValue, duel, paxosByHand, changeChosenValue, staleRead],
 };

@@ -44,16 +44,21 @@ function listLeaseReads({ history, facts }: Context) {
   return history.list('note', facts.leader).filter(({ code }) => code === 'read-by-lease');
 }
 
+/** Returns the committed writes in log order. */
 function listWrites({ history }: Context) {
-  return history.listCommitted().filter((entry) => entry.text.startsWith(writePrefix));
+  return history
+    .listCommitted()
+    .filter((entry) => entry.text.startsWith(writePrefix))
+    .map((entry) => ({ ...entry, value: entry.text.slice(writePrefix.length) }))
+    .sort((a, b) => a.index - b.index);
 }
 
 /** Returns a later leader's write whose value differs from the last one that was written before its election. */
 function findOverwrite(context: Context) {
   const { ballot, pizza } = context.facts;
-  const writes = listWrites(context).sort((a, b) => a.index - b.index);
-  const old = writes.findLast(({ epoch }) => epoch <= ballot)?.text ?? writePrefix + pizza;
-  return writes.find((entry) => entry.epoch > ballot && entry.text !== old);
+  const writes = listWrites(context);
+  const old = writes.findLast(({ epoch }) => epoch <= ballot)?.value ?? pizza;
+  return writes.find((entry) => entry.epoch > ballot && entry.value !== old);
 }
 
 /** Reads the trace, because a node sends no new summary when only its lease changes. */
@@ -128,7 +133,7 @@ export const staleRead = defineRound<PaxosFacts>({
         const write = findOverwrite(context);
         if (write === undefined) return checkLeaseEnded(context);
         const earlierRead = listLeaseReads(context).at(-1)?.seq ?? 0;
-        return { facts: { value: write.text.slice(writePrefix.length), index: write.index, earlierRead } };
+        return { facts: { value: write.value, index: write.index, earlierRead } };
       },
       remark: (context) =>
         findOverwrite(context) === undefined &&
@@ -146,11 +151,13 @@ export const staleRead = defineRound<PaxosFacts>({
           },
         ]),
       check: (context) => {
-        const { earlierRead, index } = context.facts;
-        const isStale = listLeaseReads(context).some(
+        const { earlierRead, index, pizza } = context.facts;
+        const read = listLeaseReads(context).find(
           ({ seq, data }) => seq > earlierRead && Number(data['index']) < index,
         );
-        return isStale ? {} : checkLeaseEnded(context);
+        if (read === undefined) return checkLeaseEnded(context);
+        const seen = listWrites(context).findLast((write) => write.index <= Number(read.data['index']));
+        return { facts: { stale: seen?.value ?? pizza } };
       },
     },
   },

@@ -28,7 +28,7 @@ afterEach(() => {
 });
 
 it.each([
-  { round: 2, verdict: 'replaced', facts: { view: 1 } },
+  { round: 1, verdict: 'replaced', facts: { view: 1 } },
   { round: 3, verdict: 'held', facts: { executed: expect.stringMatching(/^.-11$/), loneTeaVotes: 2 } },
   { round: 4, verdict: 'violated', facts: { executed: expect.stringMatching(/01$/) } },
   { round: 5, verdict: 'explained', facts: {} },
@@ -195,6 +195,6 @@ it.each(isFull ? [4, 5, 6] : [6])('a group of %i finishes the lab', async (size)
   const sim = createSimulatedRoom(size + 1, size);
   await sim.waitFor(sim.host.quorate.groups.split(size));
   expect(await playRoomLab(sim, 'break-pbft')).toEqual([
-    ['committed', 'replaced', 'held', 'violated', 'explained'],
+    ['replaced', 'committed', 'held', 'violated', 'explained'],
   ]);
 });

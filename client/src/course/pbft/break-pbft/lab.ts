@@ -1,5 +1,5 @@
 import { hasPendingRequest, type NodeId } from '@quorate/protocols/core';
-import { defineRound, type Lab } from '../../../activities/lab/lab.js';
+import { defineRound, type Lab, type RoundContext } from '../../../activities/lab/lab.js';
 import { defineRoundText } from '../../../activities/lab/prose.js';
 import { labSpeed } from '../../../activities/lab/round-parts.js';
 import { takeNodes } from '../../../activities/stage/nodes.js';
@@ -24,34 +24,39 @@ async function setUp(stage: Stage, players: readonly NodeId[]) {
   return { oldPrimary: voters[0] };
 }
 
+/** Returns the views in which replicas have executed a request. */
+function listExecutionViews({ history }: RoundContext<ViewChangeFacts>): readonly number[] {
+  return [...history.list('state'), ...history.list('keyframe')]
+    .flatMap(({ observation }) => observation?.slots?.shown ?? [])
+    .flatMap(({ phase, epoch, isNull }) => (phase === 'executed' && !isNull ? epoch : []));
+}
+
+function remarkOnIdleBackups({ stage, facts }: RoundContext<ViewChangeFacts>) {
+  const isDown = stage.isKnownToBeDown(facts.oldPrimary);
+  const states = stage.status.voters.flatMap((node) => stage.observe(node) ?? []);
+  return (
+    isDown && states.every((state) => state.epoch === 0 && !hasPendingRequest(state)) && { name: 'idle' }
+  );
+}
+
 const viewChange = defineRound<ViewChangeFacts>({
   text: defineRoundText(prose, 'viewChange'),
-  effort: { taps: 12, waitSeconds: 10 },
+  effort: { taps: 13, waitSeconds: 12 },
   answer: 'request',
   needsQuorum: { without: 'oldPrimary' },
   setUp,
   goals: {
+    commit: { check: (context) => listExecutionViews(context).length > 0 && {}, remark: remarkOnIdleBackups },
     replace: {
-      check({ stage, history, facts }) {
-        const { voters } = stage.status;
-        const slots = [...history.list('state'), ...history.list('keyframe')].flatMap(
-          ({ observation }) => observation?.slots?.shown ?? [],
-        );
+      check(context) {
+        const { voters } = context.stage.status;
         const getPrimary = (view: number) => voters[view % voters.length] ?? '';
-        const view = slots.find(
-          ({ phase, epoch, isNull }) =>
-            phase === 'executed' && !isNull && getPrimary(epoch) !== facts.oldPrimary,
-        )?.epoch;
+        const view = listExecutionViews(context).find(
+          (each) => getPrimary(each) !== context.facts.oldPrimary,
+        );
         return view !== undefined && { facts: { view, primary: getPrimary(view) } };
       },
-      remark({ stage, facts }) {
-        const isDown = stage.isKnownToBeDown(facts.oldPrimary);
-        const states = stage.status.voters.flatMap((node) => stage.observe(node) ?? []);
-        return (
-          isDown &&
-          states.every((state) => state.epoch === 0 && !hasPendingRequest(state)) && { name: 'idle' }
-        );
-      },
+      remark: remarkOnIdleBackups,
     },
   },
   verdicts: { replaced: 'solved' },
@@ -105,5 +110,5 @@ export const breakPbft: Lab = {
   minPlayers: 4,
   simulatedPlayers: 4,
   keptFacts: Object.values(roleFacts),
-  rounds: [threePhases, viewChange, oneByzantine, collusion, quorums],
+  rounds: [viewChange, threePhases, oneByzantine, collusion, quorums],
 };

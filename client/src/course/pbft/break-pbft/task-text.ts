@@ -15,14 +15,14 @@ export const taskText = defineTaskText(prose, {
     sentence: ['primary', 'view', 'request'],
     question: [],
     choices: { prepare: [], execute: [], refuse: [] },
-    rule: [],
-    reasons: { first: [], again: [] },
+    first: { rule: [], reason: [] },
+    again: { rule: [], reason: [] },
   },
   commit: {
     sentences: { none: [], one: [], many: ['count'] },
     question: [],
     choices: { wait: [], commit: [], execute: [] },
-    rule: [],
+    rules: { wait: [], commit: [] },
     reasons: { wait: [], commit: [] },
   },
   viewChange: {
@@ -37,9 +37,17 @@ export const taskText = defineTaskText(prose, {
     story: ['next', 'former'],
     sentence: [],
     question: [],
-    choices: { tea: [], pizza: [], wait: [] },
+    choices: { free: [], pizza: [], wait: [] },
     rule: [],
     reason: [],
+  },
+  check: {
+    story: ['primary'],
+    sentence: ['first', 'second', 'third'],
+    question: [],
+    choices: { enter: [], reject: [] },
+    rule: [],
+    reasons: { accepted: [], prepared: [] },
   },
   execute: {
     sentences: { none: [], one: [], many: ['count'] },
@@ -55,6 +63,7 @@ export const taskText = defineTaskText(prose, {
     rule: [],
     reason: ['name'],
   },
+  cheat: { sentence: [], question: [], rule: [], reason: [] },
   secret: {
     sentences: {
       oneByzantine: [],

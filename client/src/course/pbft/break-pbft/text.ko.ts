@@ -14,7 +14,7 @@ export const breakPbftLab: typeof text.value = {
     quorums: '두 정족수',
     quorumFor: (request) => `${request} 정족수`,
     without: (name) => `${name} 제외`,
-    votes: (count) => `${count >= 3 ? '✓' : '✗'} 3표 중 ${count}표`,
+    votes: (count) => `${count >= 3 ? '✓' : '✗'} ${count}/3표`,
     inBoth: (count) => `양쪽 모두: ${count}개`,
     leaveOut: (request) => `${request} 정족수에서 뺄 레플리카:`,
     bestAttack: (count) => (count === 1 ? '혼자일 때 최선의 공격' : '둘일 때 최선의 공격'),
@@ -24,9 +24,10 @@ export const breakPbftLab: typeof text.value = {
   states: {
     proposed: 'PRE-PREPARE 보냄',
     accepted: 'PREPARE 보냄',
-    prepared: '준비됨, COMMIT 보냄',
+    prepared: 'prepared, COMMIT 보냄',
     executed: '실행함',
     earlier: '뷰 0에서 수락함',
+    preparedEarlier: '뷰 0에서 prepared',
   },
-  reported: (count) => `준비된 요청 ${count}개`,
+  reported: (count) => `prepared 요청 ${count === 0 ? '없음' : `${count}개`}`,
 };

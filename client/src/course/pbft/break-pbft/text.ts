@@ -27,6 +27,7 @@ export const text = defineText('breakPbftLab', {
     prepared: 'prepared, sent COMMIT',
     executed: 'executed',
     earlier: 'accepted in view 0',
+    preparedEarlier: 'prepared in view 0',
   },
   reported: (count: number) => `${count === 0 ? 'none' : count} prepared`,
 });

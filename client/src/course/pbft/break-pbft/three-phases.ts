@@ -29,36 +29,57 @@ type State = ReturnType<typeof readState>;
 
 function readState(replica: Observation) {
   const slot = findSlot(replica, 1);
-  return { view: replica.epoch, slot: slot && { view: slot.epoch, phase: slot.phase, digest: slot.digest } };
+  return {
+    view: replica.epoch,
+    role: replica.role,
+    slot: slot && { view: slot.epoch, phase: slot.phase, digest: slot.digest },
+  };
 }
 
 function createPrepareStep(view: number): ScriptStep<State> {
   const primary = `n${view + 1}`;
-  const receive = async (run: ScriptedRun, node: Alias): Promise<Turn> => {
-    if (view > 0) {
-      await run.deliver(node, 'ViewChange', without(firstBackups, node));
-      await run.deliver(
-        node,
-        'NewView',
-        [primary],
-        ({ after }) => after.epoch === view && after.role === 'backup',
-      );
-    }
-    return run.deliver(node, 'PrePrepare', [primary], 'Prepare');
-  };
   return {
-    play: (run) => Promise.all(without(replicas, primary).map((node) => receive(run, node))),
+    play: (run) =>
+      Promise.all(
+        without(replicas, primary).map((node) => run.deliver(node, 'PrePrepare', [primary], 'Prepare')),
+      ),
     story: () => taskText.value.stories.prepare(getRequest(view)),
     decide(turn, nameOf) {
-      const { sentence, reasons, ...wording } = taskText.value.prepare;
+      const { sentence, first, again, ...wording } = taskText.value.prepare;
       return {
         ...wording,
+        ...(view === 0 ? first : again),
         sentence: sentence(nameOf(primary), view, getRequest(view)),
         answer: hasSent(turn, 'Prepare') ? 'prepare' : 'refuse',
-        reason: view === 0 ? reasons.first : reasons.again,
       };
     },
   };
+}
+
+/** The backups of view 1 validate its NEW-VIEW (section 4.4 of the PBFT paper). */
+const checkNewView: ScriptStep<State> = {
+  play: (run) =>
+    Promise.all(
+      without(replicas, 'n2').map(async (node) => {
+        // A NEW-VIEW refers to its VIEW-CHANGEs by their digests.
+        await run.deliver(node, 'ViewChange', without(firstBackups, node));
+        return run.deliver(node, 'NewView', ['n2'], ({ after }) => hasEnteredView(readState(after)));
+      }),
+    ),
+  story: (nameOf) => taskText.value.check.story(nameOf('n2')),
+  decide({ node, after }, nameOf) {
+    const { sentence, reasons, ...wording } = taskText.value.check;
+    return {
+      ...wording,
+      sentence: sentence(nameOf('n2'), nameOf('n3'), nameOf('n4')),
+      answer: hasEnteredView(after) ? 'enter' : 'reject',
+      reason: node === 'n1' ? reasons.prepared : reasons.accepted,
+    };
+  },
+};
+
+function hasEnteredView({ view, role }: State): boolean {
+  return view === 1 && role === 'backup';
 }
 
 function describeCount({ none, one, many }: typeof taskText.value.commit.sentences, count: number): string {
@@ -66,12 +87,13 @@ function describeCount({ none, one, many }: typeof taskText.value.commit.sentenc
 }
 
 function decideCommit(turn: Turn<State>): Decision {
-  const { sentences, reasons, ...wording } = taskText.value.commit;
+  const { sentences, rules, reasons, ...wording } = taskText.value.commit;
   const answer = hasSent(turn, 'Commit') ? 'commit' : 'wait';
   return {
     ...wording,
     sentence: describeCount(sentences, turn.received.length),
     answer,
+    rule: rules[answer],
     reason: reasons[answer],
   };
 }
@@ -90,7 +112,7 @@ function deliverCommits(run: ScriptedRun, node: Alias, senders: readonly Alias[]
 /** Only the first primary prepares pizza, so a view change gives its sequence number to tea. */
 export const threePhases = defineRound({
   text: defineRoundText(prose, 'byHand'),
-  effort: { taps: 65, waitSeconds: 4 },
+  effort: { taps: 79, waitSeconds: 4 },
   answer: 'commits',
   verdicts: { committed: 'solved' },
   ...createRoundByHand({
@@ -101,17 +123,24 @@ export const threePhases = defineRound({
     describeStatus({ view, slot }, node) {
       const { states } = text.value;
       if (slot === undefined) return undefined;
-      if (slot.view < view) return states.earlier;
+      if (slot.view < view) return slot.phase === 'prepared' ? states.preparedEarlier : states.earlier;
       if (slot.phase === 'pre-prepared') return node === `n${view + 1}` ? states.proposed : states.accepted;
       return slot.phase === 'executed' ? states.executed : states.prepared;
     },
-    describeMessage({ info: { kind, epoch, entries } }) {
+    describeMessage({ info: { kind, epoch, entries, summary } }) {
+      if (kind === 'NewView')
+        return { detail: `${summary['viewChanges']} × VIEW-CHANGE, ${text.value.reported(entries)}` };
       if (kind === 'ViewChange') return { detail: text.value.reported(entries) };
       return ['PrePrepare', 'Prepare', 'Commit'].includes(kind) ? { value: getRequest(epoch) } : undefined;
     },
     listRules() {
-      const { propose, prepare, commit, viewChange, newView, execute, explain } = taskText.value;
-      return [propose, prepare, commit, viewChange, newView, execute, explain].map(({ rule }) => rule);
+      const { propose, prepare, commit, viewChange, newView, check, cheat, execute, explain } =
+        taskText.value;
+      const normalCase = [propose.rule, prepare.first.rule, ...Object.values(commit.rules), execute.rule];
+      return [
+        ...normalCase,
+        ...[explain, viewChange, newView, check, cheat, prepare.again].map(({ rule }) => rule),
+      ];
     },
     steps: {
       propose: {
@@ -153,13 +182,18 @@ export const threePhases = defineRound({
         },
       },
       newView: {
-        play: (run) => run.deliver('n2', 'ViewChange', ['n3', 'n4'], 'PrePrepare'),
+        async play(run) {
+          const turn = await run.deliver('n2', 'ViewChange', ['n3', 'n4'], 'PrePrepare');
+          // The primary also forwards the VIEW-CHANGEs and proposes tea, which later steps show.
+          return { ...turn, sent: turn.sent.filter(({ info }) => info.kind === 'NewView') };
+        },
         story: (nameOf) => taskText.value.newView.story(nameOf('n2'), nameOf('n1')),
-        decide: ({ before, after }) => ({
+        decide: ({ sent }) => ({
           ...taskText.value.newView,
-          answer: after.slot?.digest === before.slot?.digest ? 'pizza' : 'tea',
+          answer: sent.some(({ info }) => info.entries > 0) ? 'pizza' : 'free',
         }),
       },
+      checkNewView,
       prepareAgain: createPrepareStep(1),
       commitAgain: {
         play: (run) =>
@@ -193,6 +227,11 @@ export const threePhases = defineRound({
             answer: 'disagree',
           };
         },
+      },
+      cheat: {
+        play: (run) => Promise.all(replicas.map((node) => run.idle(node))),
+        story: () => taskText.value.cheat.sentence,
+        decide: () => ({ ...taskText.value.cheat, choices: taskText.value.check.choices, answer: 'reject' }),
       },
     },
   }),

@@ -18,12 +18,12 @@ async function play(round: number, script: RoundScript<VirtualPlayers> = solve(r
 
 describe('Crash Raft', () => {
   it('explains a follower’s crash, and lets the group repair it', async () => {
-    const facts = await play(2, async (group) => {
+    const facts = await play(1, async (group) => {
       const [leader, follower] = await findRoles(group, 'elect', 'leader');
       await group.close(follower);
       expect(await group.untilRemark('followerDown')).toEqual({ node: follower, leader });
       await group.reopen(follower);
-      await solve(2)(group);
+      await solve(1)(group);
     });
     expect(facts['leader']).not.toBe(facts['oldLeader']);
   });
@@ -31,7 +31,7 @@ describe('Crash Raft', () => {
   it('submits its first command in the language of the room’s buttons, not of the page', async () => {
     reserveValueTones(() => ['피자', '녹차']);
     onTestFinished(() => reserveValueTones(() => undefined));
-    expect(await play(2)).toMatchObject({ pizza: '피자' });
+    expect(await play(1)).toMatchObject({ pizza: '피자' });
   });
 
   it('finds the limit from below', async () => {

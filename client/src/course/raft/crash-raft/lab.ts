@@ -256,5 +256,5 @@ export const crashRaft: Lab = {
   protocol: 'raft',
   minPlayers: 3,
   simulatedPlayers: 5,
-  rounds: [raftByHand, failover, majority, twoLeaders, outage, figure8],
+  rounds: [failover, raftByHand, majority, twoLeaders, outage, figure8],
 };

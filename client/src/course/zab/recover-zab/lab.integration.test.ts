@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { findRoles, type RoundScript } from '../../../../testing/labs/players.js';
+import { labTimeoutMs, startRoomLab } from '../../../../testing/labs/room-lab.js';
 import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
 import { getSolution } from '../../../../testing/labs/solutions.js';
 import type { VirtualPlayers } from '../../../../testing/labs/virtual-players.js';
+import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
 import type { Round } from '../../../activities/lab/lab.js';
-import { discardProposal, keepProposal, recoverZab, writeToTree } from './lab.js';
+import { discardProposal, keepProposal, orderWrites, recoverZab } from './lab.js';
 
 const getNumber = (round: Round) => recoverZab.rounds.indexOf(round) + 1;
 const solve = (round: Round) => getSolution('recover-zab', getNumber(round));
@@ -19,7 +21,7 @@ async function play(round: Round, verdict: string, script: RoundScript<VirtualPl
 
 describe('Recover ZAB', () => {
   it('needs writes from two nodes', async () => {
-    const facts = await play(writeToTree, 'ordered', async (group) => {
+    const facts = await play(orderWrites, 'ordered', async (group) => {
       const [first = '', second = ''] = (await group.untilGoal('write')).players;
       await group.submit(first, 'pizza');
       await group.untilGoal('overwrite');
@@ -33,7 +35,8 @@ describe('Recover ZAB', () => {
   it('elects the follower with the proposal, even after a restart and a partition', async () => {
     let holder = '';
     const facts = await play(keepProposal, 'survived', async (group) => {
-      const [leader, follower] = await findRoles(group, 'copy', 'oldLeader');
+      const [leader] = await findRoles(group, 'copy', 'oldLeader');
+      const [follower] = await findRoles(group, 'copy', 'follower');
       holder = follower;
       await group.close(follower);
       await group.untilRemark('followerDown');
@@ -45,6 +48,17 @@ describe('Recover ZAB', () => {
       await solve(keepProposal)(group);
     });
     expect(facts['leader']).toBe(holder);
+  });
+
+  it('offers the proposal to only one follower at a table', async () => {
+    const sim = createSimulatedRoom(5, 1, { isFast: true });
+    await sim.waitFor(sim.host.quorate.groups.split(4));
+    const [group = expect.fail('there is no group')] = await startRoomLab(sim, 'recover-zab');
+    await sim.waitFor(group.driverOf().open(getNumber(keepProposal)));
+    await sim.waitFor(group.driverOf().start());
+    const { facts } = await sim.waitFor(group.untilGoal('copy'), labTimeoutMs);
+    const { goal, context } = group.driverOf();
+    expect(goal?.moves?.(context).map(({ node }) => node)).toEqual([facts['follower']]);
   });
 
   it('loses a proposal that no follower has received', () =>

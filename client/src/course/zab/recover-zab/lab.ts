@@ -14,17 +14,24 @@ import {
   releaseHeld,
 } from '../../../activities/lab/round-parts.js';
 import type { NamedFacts } from '../../../activities/lesson/lesson.js';
-import { without } from '../../../activities/stage/nodes.js';
+import { takeNodes, without } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { defineProse } from '../../../ui/text/prose.js';
-import { createExamplePutCommand, electionSpeed, getEpoch, propose, untilEstablished } from '../set-up.js';
+import {
+  createExamplePutCommand,
+  electionSpeed,
+  getEpoch,
+  propose,
+  rankVoters,
+  untilEstablished,
+} from '../set-up.js';
 import { discoveryByHand } from './by-hand.js';
 import prose from './en.md';
 import { text } from './text.js';
 
 export type ZabFacts = NamedFacts<
-  'pizza' | 'path' | 'first' | 'firstValue' | 'node' | 'value' | 'leader' | 'oldLeader',
+  'pizza' | 'path' | 'first' | 'firstValue' | 'node' | 'value' | 'leader' | 'oldLeader' | 'follower',
   'index' | 'epoch' | 'oldEpoch'
 >;
 
@@ -42,7 +49,7 @@ async function start(stage: Stage, players: readonly NodeId[], retryMs: number):
   return leader;
 }
 
-/* Writing to the tree */
+/* Ordering two writes */
 
 /** Returns the committed writes in the order of their zxids. */
 function listWrites({ history }: Context) {
@@ -55,7 +62,7 @@ function listWrites({ history }: Context) {
     .sort((a, b) => a.index - b.index);
 }
 
-export const writeToTree = defineRound<ZabFacts>({
+export const orderWrites = defineRound<ZabFacts>({
   text: defineRoundText(prose, 'write'),
   effort: { taps: 11, waitSeconds: 6 },
   answer: 'zxid',
@@ -109,7 +116,9 @@ async function setUpProposal(stage: Stage, players: readonly NodeId[]) {
   await stage.hold({ event: 'send', kind: 'Ack' });
   for (const node of followers) await stage.hold({ event: 'send', kind: 'Propose', to: [node] });
   const index = await propose(stage, oldLeader, createExamplePutCommand('lunch', pizza), [oldLeader]);
-  return { pizza, oldLeader, index, oldEpoch: getEpoch(stage, oldLeader) };
+  // This follower loses every tie in an election, so only a more recent history can make it the leader.
+  const [follower] = takeNodes(1, rankVoters(followers).toReversed());
+  return { pizza, oldLeader, follower, index, oldEpoch: getEpoch(stage, oldLeader) };
 }
 
 function hasProposal(state: ReportedState, { index, oldEpoch }: ZabFacts): boolean {
@@ -158,16 +167,16 @@ export const keepProposal = defineRound<ZabFacts>({
   goals: {
     copy: {
       ...crash,
-      moves: ({ stage, players }) =>
-        offerAlternatives(
-          stage,
-          players.flatMap((node) => {
-            const copy = { kind: 'Propose', to: node };
-            return isHeld(stage, copy)
-              ? { name: 'receive', node, label: text.value.receive, play: () => releaseHeld(stage, copy) }
-              : [];
-          }),
-        ),
+      moves: ({ stage, facts: { follower: node } }) => {
+        const copy = { kind: 'Propose', to: node };
+        const move = {
+          name: 'receive',
+          node,
+          label: text.value.receive,
+          play: () => releaseHeld(stage, copy),
+        };
+        return isHeld(stage, copy) ? offerAlternatives(stage, [move]) : [];
+      },
       check: (context) => {
         const { facts } = context;
         const isCopied = listStates(context).some(
@@ -220,5 +229,5 @@ export const recoverZab: Lab = {
   protocol: 'zab',
   minPlayers: 3,
   simulatedPlayers: 4,
-  rounds: [writeToTree, keepProposal, discardProposal, discoveryByHand],
+  rounds: [orderWrites, keepProposal, discardProposal, discoveryByHand],
 };
