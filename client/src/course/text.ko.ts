@@ -77,7 +77,7 @@ export const raftFigure: typeof raftFigureText.value = {
     ownVote: (others) => (others === 0 ? '자기 표' : `자기 표 + ${others}`),
     formerLeader: (term) => `임기 ${term}의 리더였음`,
   },
-  role: (role, term) => `${roles.get(role) ?? role}, 임기 ${term}`,
+  role: (role, term) => `${roles.get(role) ?? role}${term === 0 ? '' : `, 임기 ${term}`}`,
   lastEntry: (index, term) => `마지막: #${index}, t${term}`,
   hadApplied: (command) => `${command} 이미 적용함`,
   granted: '찬성',

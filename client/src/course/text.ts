@@ -64,7 +64,7 @@ export const raftFigureText = defineText('raftFigure', {
     ownVote: (others: number) => (others === 0 ? 'own vote' : `own + ${others}`),
     formerLeader: (term: number) => `led term ${term}`,
   },
-  role: (role: string, term: number) => `${role}, term ${term}`,
+  role: (role: string, term: number) => (term === 0 ? role : `${role}, term ${term}`),
   lastEntry: (index: number, term: number) => `last: index ${index}, t${term}`,
   hadApplied: (command: string) => `had applied ${command}`,
   granted: 'vote granted',

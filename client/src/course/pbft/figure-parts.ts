@@ -147,7 +147,14 @@ export function drawRivalRequests(run: TracedRun): Figure {
     { ...describeReplica(run, primary), x: 0.5, y: 0.3, card: { width: 112, rowCount: 2 } },
     ...backups.map((id, i) => {
       const slot = progress.find(({ at }) => at === id);
-      return { ...run.node(id), value: slot?.text, tone: slot?.tone, x: 0.14 + 0.36 * i, y: 0.9 };
+      return {
+        ...run.node(id),
+        value: slot?.text,
+        tone: slot?.tone,
+        isTentative: true,
+        x: 0.14 + 0.36 * i,
+        y: 0.9,
+      };
     }),
   ];
   return [network({ actors, card: { width: 104, rowCount: 1 }, arrows: [...requests, ...prePrepares] })];

@@ -1,7 +1,6 @@
 import type { Figure, Panel } from '../../../figure/figure.js';
+import type { Actor } from '../../../figure/parts/actor.js';
 import { bars } from '../../../figure/parts/bars.js';
-import { logs } from '../../../figure/parts/logs.js';
-import { network } from '../../../figure/parts/network.js';
 import { type Phase, phases } from '../../../figure/parts/phases.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { getValueTone } from '../../../figure/value-tone.js';
@@ -15,6 +14,7 @@ import { text } from './text.js';
 export const victimPosition = 2;
 /** The end of the experiment's axis, which fits its largest cluster. */
 const maxMessages = 112;
+const badgeWidth = 46;
 
 export function drawRaftCost(run: TracedRun): Figure {
   const [{ figure }, { request, reply }] = [text.value, pbftFigureText.value];
@@ -31,13 +31,7 @@ export function drawRaftCost(run: TracedRun): Figure {
     });
   return [
     phases({
-      actors: [
-        run.client(leader),
-        ...run.voters.map((id) => ({
-          ...run.node(id),
-          details: [id === leader ? figure.leader : figure.follower],
-        })),
-      ],
+      actors: describeRaftNodes(run),
       columns: [
         { title: request, width: 50, arrows: exchange.slice(0, 1) },
         describe('AppendEntries', 'AppendEntries'),
@@ -49,9 +43,10 @@ export function drawRaftCost(run: TracedRun): Figure {
   ];
 }
 
-/** Draws the second entry that a Byzantine Raft leader sends to each follower, and the followers' logs. */
+/** Draws the second entry that a Byzantine Raft leader sends to each follower, and what each follower has applied. */
 export function drawRaftAttack(run: TracedRun): Figure {
   const [leader = '', ...followers] = run.voters;
+  const { figure } = text.value;
   const tea = { text: run.getCommand(2) ?? run.getExample('tea'), tone: getValueTone('tea') };
   const lie = { text: run.getCommand(1) ?? run.getExample('pizza'), tone: getValueTone('pizza') };
   const getEntry = (node: string) => {
@@ -63,40 +58,53 @@ export function drawRaftAttack(run: TracedRun): Figure {
     run,
     'AppendEntries',
     ({ entries, summary }) => entries > 0 && summary['prevLogIndex'] === 1,
-  ).map((message) => {
-    const entry = getEntry(message.to);
-    return { ...message, tone: entry.tone, label: `#2 ${entry.text}` };
-  });
-  const actors = [
-    { ...run.client(leader), x: 0.08, y: 0.15 },
-    {
-      ...run.node(leader),
-      isLeader: true,
-      details: [`Raft ${text.value.figure.leader}`],
-      x: 0.5,
-      y: 0.15,
-    },
-    ...followers.map((id, i) => ({
-      ...run.node(id),
-      details: [run.observe(id)?.appliedIndex === 2 && text.value.figure.unchecked],
-      x: 0.15 + 0.35 * i,
-      y: 0.9,
-    })),
-  ];
-  const request = run
-    .getClientExchange(leader)
-    .slice(0, 1)
-    .map((message) => ({ ...message, label: tea.text, tone: tea.tone }));
-  const rows = followers.map((node) => {
-    const [row, entry] = [run.log(node), getEntry(node)];
-    return {
-      ...row,
-      cells: row.cells.map((cell, i) => (i === 0 ? cell : { ...cell, ...entry, isMarked: entry === lie })),
-    };
-  });
+  ).map((message) => ({ ...message, tone: getEntry(message.to).tone }));
+  const acknowledgements = listSent(
+    run,
+    'AppendEntriesResponse',
+    ({ summary }) => summary['matchIndex'] === 2,
+  );
+  const appliers = followers.filter((node) => run.observe(node)?.appliedIndex === 2);
+  const request = appends.length === 0 ? [] : run.getClientExchange(leader).slice(0, 1);
   return [
-    network({ actors, arrows: [...request, ...appends], card: { width: 108, rowCount: 1 } }),
-    logs({ rows, columns: 2, legend: null }),
+    phases({
+      actors: describeRaftNodes(run),
+      columns: [
+        {
+          title: pbftFigureText.value.request,
+          width: 50,
+          arrows: request.map((message) => ({ ...message, tone: tea.tone })),
+        },
+        {
+          title: 'AppendEntries',
+          subtitle: figure.index(2),
+          width: 104,
+          arrows: appends,
+          badges: appends.map(({ to }) => ({ ...getEntry(to), at: to, paint: 'dashed' })),
+          badgeWidth,
+        },
+        { title: figure.acknowledge, width: 84, arrows: acknowledgements },
+        {
+          title: figure.applied,
+          width: 54,
+          badges: appliers.map((at) => ({ ...getEntry(at), at, paint: 'solid' })),
+          badgeWidth,
+        },
+      ],
+      note: appliers.length > 0 ? figure.unchecked : undefined,
+    }),
+  ];
+}
+
+function describeRaftNodes(run: TracedRun): readonly Actor[] {
+  const { leader, follower } = text.value.figure;
+  return [
+    run.client(run.voters[0] ?? ''),
+    ...run.voters.map((id, i) => ({
+      ...run.node(id),
+      isLeader: i === 0,
+      details: [i === 0 ? leader : follower],
+    })),
   ];
 }
 
@@ -118,17 +126,7 @@ export function drawPbftCost(run: TracedRun): Figure {
 export function drawTrial(run: TracedRun, size: number, result: Costs | undefined): Figure {
   return [
     phases({ actors: run.voters.map((id) => run.node(id)), columns: describePhases(run).map(withCount) }),
-    compareMessages(size, result ?? { pbft: countMessages(run.events) }, maxMessages),
-  ];
-}
-
-export function drawComparison(run: TracedRun, costs: Costs | undefined): Figure {
-  const { figure } = text.value;
-  const f = 2;
-  const nodes = { raft: 2 * f + 1, pbft: 3 * f + 1 };
-  return [
-    compareMessages(run.voters.length, costs ?? {}, costs?.pbft ?? 1),
-    compare(figure.nodes(f), nodes, nodes.pbft),
+    compareMessages(size, result ?? { pbft: countMessages(run.events) }),
   ];
 }
 
@@ -137,23 +135,15 @@ function withCount({ title, width, arrows = [] }: Phase): Phase {
   return { title, width, arrows, subtitle: `${arrows.length}` };
 }
 
-function compareMessages(size: number, costs: Partial<Costs>, max: number): Panel {
+function compareMessages(size: number, { raft, pbft }: Partial<Costs>): Panel {
   const quantity = text.value.figure.messages(size);
-  return compare({ raft: quantity, pbft: quantity }, costs, max);
-}
-
-function compare(
-  quantity: { readonly raft: string; readonly pbft: string },
-  { raft, pbft }: Partial<Costs>,
-  max: number,
-): Panel {
   const describe = (label: string, count: number | undefined) => ({
     label,
     value: count?.toString(),
     spans: [{ from: 0, to: count ?? 0, tone: 'muted' as const }],
   });
   return bars({
-    range: [0, max],
-    rows: [describe(`Raft: ${quantity.raft}`, raft), describe(`PBFT: ${quantity.pbft}`, pbft)],
+    range: [0, maxMessages],
+    rows: [describe(`Raft: ${quantity}`, raft), describe(`PBFT: ${quantity}`, pbft)],
   });
 }

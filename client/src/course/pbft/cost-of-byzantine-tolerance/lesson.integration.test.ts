@@ -21,11 +21,13 @@ testLesson(
     }
     expect(listViolatedInvariants(at('predict').safety)).toEqual([]);
     expect(listViolatedInvariants(safety)).toContain('state-machine-safety');
-    expect(labels).toEqual(expect.arrayContaining(['Byzantine', '#2 tea', '#2 pizza']));
+    const listEntries = (shown: readonly string[]) => shown.filter((label) => /^(pizza|tea)$/.test(label));
+    expect(listEntries(at('predict').labels)).toEqual(['tea', 'pizza', 'tea']);
+    expect(listEntries(labels)).toEqual(['tea', 'pizza', 'tea', 'tea', 'pizza', 'tea']);
     const messages = listTracedMessages(events, { getTimeMs: () => 0, isRunning: () => true });
     expect(messages.filter(({ fate }) => fate === 'ready')).toEqual([]);
-    expect(at('pbft').labels).toEqual(expect.arrayContaining(['3', '9', '12']));
-    expect(at('conclusion').facts).toEqual({ raft: 6, pbft: 24 });
+    expect(at('conclusion').labels).toEqual(expect.arrayContaining(['3', '9', '12']));
+    expect(at('conclusion').facts).toMatchObject({ raft: 6, pbft: 24 });
   },
 );
 

@@ -7,14 +7,7 @@ import { commit, startRaft, untilApplied } from '../../raft/set-up.js';
 import { listViolatedInvariants } from '../queries.js';
 import { finishRequest, startPbft, submitSlowly } from '../set-up.js';
 import prose from './en.md';
-import {
-  drawComparison,
-  drawPbftCost,
-  drawRaftAttack,
-  drawRaftCost,
-  drawTrial,
-  victimPosition,
-} from './figures.js';
+import { drawPbftCost, drawRaftAttack, drawRaftCost, drawTrial, victimPosition } from './figures.js';
 import { countMessages } from './message-counts.js';
 import { text } from './text.js';
 
@@ -32,16 +25,14 @@ export const costOfByzantineTolerance = defineLesson({
     raft: { figure: drawRaftCost },
     predict: { figure: drawRaftAttack, answer: 'all' },
     violated: { figure: drawRaftAttack },
-    pbft: { figure: drawPbftCost },
-    conclusion: { figure: drawComparison },
+    conclusion: { figure: drawPbftCost },
     explore: {},
   },
   facts: {
     raft: { leader: String, pizza: String, raft: Number },
     predict: { leader: String, victim: String, tea: String, pizza: String },
     violated: { victim: String, tea: String, pizza: String },
-    pbft: { pizza: String, pbft: Number },
-    conclusion: { raft: Number, pbft: Number },
+    conclusion: { pizza: String, raft: Number, pbft: Number },
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
@@ -65,8 +56,7 @@ export const costOfByzantineTolerance = defineLesson({
 
     await startPbft(stage, 4);
     const pbft = await measurePbft(stage);
-    yield { step: 'pbft', facts: { pizza, pbft } };
-    yield { step: 'conclusion', facts: { raft, pbft } };
+    yield { step: 'conclusion', facts: { pizza, raft, pbft } };
     yield { step: 'explore', facts: {} };
   },
   experiment: {

@@ -15,13 +15,11 @@ export const text = defineText('costOfByzantineToleranceLesson', {
     leader: 'leader',
     follower: 'follower',
     acknowledge: 'acknowledge',
-    unchecked: 'no cross-check',
+    index: (index: number) => `index ${index}`,
+    applied: 'applied',
+    unchecked: 'No message goes from one follower to another.',
     raftTotal: (count: number) => `Raft: ${count} messages, all to or from the leader`,
     pbftTotal: (count: number) => `PBFT: ${count} messages, as all nodes cross-check`,
     messages: (size: number) => `messages, ${size} nodes`,
-    nodes: (faults: number) => ({
-      raft: `nodes for ${faults} crashes (2f + 1)`,
-      pbft: `nodes for ${faults} Byzantine faults (3f + 1)`,
-    }),
   },
 });

@@ -8,7 +8,7 @@ import { threePhases } from './lesson.js';
 
 testLesson('a request commits in three phases, even if one backup is silent', threePhases, (at) => {
   const { primary, silent } = at('predict').facts;
-  const { events, observe, labels } = at('executed');
+  const { events, observe, labels } = at('conclusion');
   const correct = observe(primary)?.voters?.filter((node) => node !== silent) ?? [];
   expect(correct).toHaveLength(3);
   for (const node of correct) {
@@ -22,8 +22,8 @@ testLesson('a request commits in three phases, even if one backup is silent', th
   }
   expect(labels.filter((label) => label === '3')).toHaveLength(6);
   expect(labels).toEqual(expect.arrayContaining(['Client', 'Byzantine', 'tea']));
-  expect(at('conclusion').labels).toContain('3 matching replies, f + 1 = 2 needed');
-  expect(at('executed').labels.join()).toContain('3 = pre-prepare + own prepare + 1 received');
+  expect(at('reply').labels).toContain('4 matching replies, f + 1 = 2 needed');
+  expect(labels.join()).toContain('3 = pre-prepare + own prepare + 1 received');
 });
 
 testExperiment(threePhases, ({ value, result, run }) => {

@@ -4,9 +4,16 @@ import { without } from '../../../activities/stage/nodes.js';
 import { closeUpSpeed } from '../../../activities/stage/start.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { findSlot, listExecutedCommands } from '../queries.js';
-import { finishRequest, phaseMs, runPrePreparePhase, startPbft, submitSlowly } from '../set-up.js';
+import {
+  finishRequest,
+  phaseMs,
+  runPrePreparePhase,
+  startPbft,
+  submitSlowly,
+  untilExecuted,
+} from '../set-up.js';
 import prose from './en.md';
-import { drawCommitOverlap, drawNormalCase, drawReplies } from './figures.js';
+import { drawNormalCase } from './figures.js';
 import { text } from './text.js';
 
 /** PBFT's three phases each need only a quorum, so a silent backup changes nothing (PBFT, section 4.2). */
@@ -23,18 +30,17 @@ export const threePhases = defineLesson({
     prePrepare: { figure: (run) => drawNormalCase(run, 1, 'pre-prepare') },
     prepare: { figure: (run) => drawNormalCase(run, 1, 'prepare') },
     commit: { figure: (run) => drawNormalCase(run, 1, 'commit') },
-    survives: { figure: drawCommitOverlap },
+    reply: { figure: (run) => drawNormalCase(run, 1, 'reply') },
     predict: { figure: (run) => drawNormalCase(run, 2), answer: 'none' },
-    executed: { figure: (run) => drawNormalCase(run, 2, 'prepare') },
-    conclusion: { figure: drawReplies },
+    conclusion: { figure: (run) => drawNormalCase(run, 2, 'prepare') },
     explore: {},
   },
   facts: {
     prePrepare: { primary: String, pizza: String },
     commit: { pizza: String },
-    survives: { pizza: String, silent: String },
+    reply: { silent: String },
     predict: { primary: String, silent: String, tea: String },
-    executed: { silent: String, tea: String },
+    conclusion: { silent: String, tea: String },
     explore: { pizza: String },
   },
   async *play(stage) {
@@ -53,13 +59,18 @@ export const threePhases = defineLesson({
     await stage.runFor(phaseMs / 10);
     yield { step: 'prepare', facts: {} };
 
+    const replies = await stage.hold({ event: 'send', kind: 'Reply' });
     await commits.release();
     await stage.resume();
-    await finishRequest(stage, replicas, 1);
+    await untilExecuted(stage, replicas, 1);
+    await stage.runFor(phaseMs / 10);
     yield { step: 'commit', facts: { pizza } };
+
+    await replies.release();
+    await stage.runFor(phaseMs);
     yield {
-      step: 'survives',
-      facts: { pizza, silent },
+      step: 'reply',
+      facts: { silent },
       task: { action: 'becomeByzantine', strategy: 'silent', nodes: [silent] },
     };
 
@@ -69,8 +80,7 @@ export const threePhases = defineLesson({
     await secondPrepares.release();
     await stage.resume();
     await finishRequest(stage, without(replicas, silent), 2);
-    yield { step: 'executed', facts: { silent, tea } };
-    yield { step: 'conclusion', facts: {} };
+    yield { step: 'conclusion', facts: { silent, tea } };
     yield { step: 'explore', facts: { pizza } };
   },
   experiment: {

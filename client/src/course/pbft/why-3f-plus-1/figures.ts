@@ -1,27 +1,52 @@
 import { byzantineQuorumSize } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
+import { network } from '../../../figure/parts/network.js';
 import { type OverlapSet, overlap } from '../../../figure/parts/overlap.js';
+import type { Tone } from '../../../figure/shapes.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { pbftFigureText } from '../../text.js';
-import { listPhaseMessages, listProgress } from '../figure-parts.js';
+import { describeReplica, listPhaseMessages, listProgress } from '../figure-parts.js';
 import { text } from './text.js';
 
-/** Draws two quorums of four replicas with the smallest overlap. */
+const phaseNames = { PrePrepare: 'PRE-PREPARE', Prepare: 'PREPARE', Commit: 'COMMIT' };
+const places = [
+  { x: 0.5, y: 0.1 },
+  { x: 0.5, y: 0.9 },
+  { x: 0.14, y: 0.5 },
+  { x: 0.86, y: 0.5 },
+];
+
+/** Draws two quorums of four replicas with the smallest overlap. The requests' colours would answer the next question. */
 export function drawQuorums(run: TracedRun): Figure {
   const { figure } = text.value;
-  const describe = (tone: number, omitted: number): OverlapSet => {
+  const describe = (tone: Tone, omitted: number): OverlapSet => {
     const ids = run.voters.toSpliced(omitted, 1);
     return { label: figure.quorumOf(ids.length, run.voters.length), tone, ids, isQuorum: true };
   };
   return [
     overlap({
       actors: run.voters.map((id) => run.node(id)),
-      sets: [describe(getValueTone('pizza'), 3), describe(getValueTone('tea'), 2)],
+      sets: [describe('plain', 3), describe('muted', 2)],
       sharedLabel: figure.inBoth,
       notes: [{ text: '3 + 3 − 4 = 2', tone: 'plain' }],
     }),
   ];
+}
+
+/** Draws each colluder's latest message to each correct replica. As in `drawQuorums`, the colluders are in the middle. */
+export function drawAttack(run: TracedRun): Figure {
+  const [colluders, correct] = [run.voters.slice(0, 2), run.voters.slice(2)];
+  const messages = Object.entries(phaseNames).flatMap(([kind, name]) =>
+    listPhaseMessages(run, kind).map((message) => ({ ...message, label: `${name}\n${message.label}` })),
+  );
+  const arrows = colluders.flatMap((sender) =>
+    correct.flatMap(
+      (receiver) => messages.findLast(({ from, to }) => from === sender && to === receiver) ?? [],
+    ),
+  );
+  const actors = places.map((place, i) => ({ ...describeReplica(run, run.voters[i] ?? ''), ...place }));
+  return [network({ actors, arrows, card: { width: 104, rowCount: 1 } })];
 }
 
 /** Draws the replicas that have voted for each request, and what the correct ones have executed. */

@@ -10,6 +10,8 @@ testLesson('two colluders violate agreement among four replicas', whyThreeFPlusO
   const executedAt = (step: 'predict' | 'violated') =>
     [other, deceived].map((node) => listExecutedCommands(at(step).events, node));
   expect(executedAt('predict')).toEqual([[], []]);
+  // The cards show no request until it is executed.
+  expect(at('predict').labels.filter((label) => /pizza|tea/.test(label))).toEqual(['#1 pizza', '#1 tea']);
   expect(listViolatedInvariants(at('predict').safety)).toEqual([]);
   expect(executedAt('violated')).toEqual([['pizza'], ['tea']]);
   expect(at('violated').labels).toEqual(

@@ -1,7 +1,7 @@
 import { defineLesson } from '../../../activities/lesson/lesson.js';
 import { takeNodes, without } from '../../../activities/stage/nodes.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
-import { drawContest, drawRivalRequests } from '../figure-parts.js';
+import { drawContest } from '../figure-parts.js';
 import { listViolatedInvariants } from '../queries.js';
 import {
   findDeceivedBackup,
@@ -11,7 +11,7 @@ import {
 } from '../rival-requests.js';
 import { untilExecuted } from '../set-up.js';
 import prose from './en.md';
-import { drawBound, drawQuorums, drawVotes } from './figures.js';
+import { drawAttack, drawBound, drawQuorums, drawVotes } from './figures.js';
 import { text } from './text.js';
 
 /** Two quorums share f + 1 replicas, so agreement holds unless more than f are Byzantine (PBFT, section 4.2). */
@@ -26,14 +26,21 @@ export const whyThreeFPlusOne = defineLesson({
   },
   steps: {
     overlap: { figure: drawQuorums },
-    predict: { figure: drawRivalRequests, answer: 'tea' },
-    violated: { figure: (run, facts) => (facts === undefined ? drawContest(run) : drawVotes(run)) },
+    predict: { figure: drawAttack, answer: 'two' },
+    violated: { figure: (run, facts) => (facts === undefined ? drawAttack(run) : drawVotes(run)) },
     conclusion: { figure: drawBound },
     explore: {},
   },
   facts: {
-    overlap: { primary: String, partner: String, pizza: String, tea: String },
-    predict: { primary: String, partner: String, deceived: String, pizza: String, tea: String },
+    overlap: { primary: String, partner: String },
+    predict: {
+      primary: String,
+      partner: String,
+      other: String,
+      deceived: String,
+      pizza: String,
+      tea: String,
+    },
     violated: { other: String, deceived: String, pizza: String, tea: String },
   },
   async *play(stage) {
@@ -43,14 +50,14 @@ export const whyThreeFPlusOne = defineLesson({
     const colluders = [primary, partner];
     yield {
       step: 'overlap',
-      facts: { primary, partner, pizza, tea },
+      facts: { primary, partner },
       task: { action: 'becomeByzantine', strategy: 'colluding', nodes: colluders },
     };
 
     const prepares = await sendRivalPrePrepares(stage, prePrepares, colluders);
     const deceived = findDeceivedBackup(stage);
     const [other] = takeNodes(1, without(correct, deceived));
-    yield { step: 'predict', facts: { primary, partner, deceived, pizza, tea } };
+    yield { step: 'predict', facts: { primary, partner, other, deceived, pizza, tea } };
 
     await prepares.release();
     await stage.resume();

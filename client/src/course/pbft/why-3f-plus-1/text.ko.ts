@@ -6,8 +6,11 @@ export const whyThreeFPlusOneLesson: typeof text.value = {
     formatValue: (n) => `n = ${n}, f = ${Math.floor(n / 3)}`,
     describe: ({ isViolation }) =>
       isViolation
-        ? { summary: '일치성 위반', headline: '교집합에 정상 레플리카가 없어 일치성이 깨집니다.' }
-        : { summary: '일치성 유지', headline: '정상 레플리카는 한쪽에만 투표하므로 정족수는 하나뿐입니다.' },
+        ? { summary: '일치성 위반', headline: '두 정족수에 겹치는 정상 레플리카가 없어 일치성이 깨집니다.' }
+        : {
+            summary: '일치성 유지',
+            headline: '정상 레플리카는 한쪽에만 투표하므로 한 요청만 정족수를 채웁니다.',
+          },
   }),
   figure: {
     quorumOf: (size, total) => `정족수: ${total}개 중 ${size}개`,

@@ -7,7 +7,7 @@ import { figure8 } from './lesson.js';
 
 testLesson('an old term’s entry is safe only once an entry of the new term is committed', figure8, (at) => {
   const { first, voter } = at('predict').facts;
-  expect(at('minority').labels).toContain('Append t1 pizza (not sent yet)');
+  expect(at('rival').labels).toContain('Append t1 pizza (never sent)');
   expect(at('rival').labels).toContain('Append t2 tea (not sent yet)');
   expect(at('rival').observe(voter)?.lastIndex).toBe(0);
   expect(at('predict').observe(first)).toMatchObject({ commitIndex: 0, progress: { [voter]: { match: 1 } } });

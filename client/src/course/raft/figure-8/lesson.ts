@@ -21,7 +21,6 @@ export const figure8 = defineLesson({
     load: () => import('../../../../../shared/protocols/src/raft/leader.ts?raw'),
   },
   steps: {
-    minority: { figure: drawTerms },
     rival: { figure: drawTerms },
     predict: { figure: drawTerms, answer: 'overwritten' },
     overwritten: { figure: drawTerms },
@@ -30,23 +29,20 @@ export const figure8 = defineLesson({
     explore: {},
   },
   facts: {
-    minority: { first: String, pizza: String },
-    rival: { first: String, voter: String, rival: String, tea: String, term: Number },
+    rival: { first: String, voter: String, rival: String, pizza: String, tea: String, term: Number },
     predict: { first: String, voter: String, rival: String, pizza: String, tea: String, term: Number },
     overwritten: { first: String, voter: String, rival: String, pizza: String },
     explore: { first: String, pizza: String },
     committed: { first: String, pizza: String, soup: String },
-    conclusion: { voter: String, rival: String, pizza: String },
+    conclusion: { first: String, voter: String, rival: String, pizza: String },
   },
   async *play(stage) {
     const { pizza, tea, soup } = exampleValues.value;
     let nodes = await startWithUnsentEntry(stage);
     let [first, voter, rival] = nodes;
-    yield { step: 'minority', facts: { first, pizza } };
-
     await stage.setSpeed(watchingSpeed);
     await electRival(stage, nodes);
-    yield { step: 'rival', facts: { first, voter, rival, tea, term: getTerm(stage, rival) } };
+    yield { step: 'rival', facts: { first, voter, rival, pizza, tea, term: getTerm(stage, rival) } };
 
     await replaceLeader(stage, rival, first, voter);
     yield { step: 'predict', facts: { first, voter, rival, pizza, tea, term: getTerm(stage, first) } };
@@ -62,7 +58,7 @@ export const figure8 = defineLesson({
 
     await stage.restart(rival);
     await campaign(stage, rival, () => hasResponses(stage, rival, [voter]));
-    yield { step: 'conclusion', facts: { voter, rival, pizza } };
+    yield { step: 'conclusion', facts: { first, voter, rival, pizza } };
     yield { step: 'explore', facts: { first, pizza } };
   },
   experiment: {

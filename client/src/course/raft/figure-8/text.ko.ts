@@ -5,10 +5,10 @@ export const figure8Labels: typeof labels.value = {
   term: (term) => `임기 ${term}`,
   crashed: (term) => `임기 ${term}에 다운`,
   requestVote: (lastTerm) => `RequestVote, 마지막: t${lastTerm}`,
-  stored: (count, total) => `${total}곳 중 ${count}곳`,
-  uncommitted: (count, total) => `${total}곳 중 ${count}곳, 옛 임기라 미커밋`,
-  committed: (count, total) => `${total}곳 중 ${count}곳, 커밋`,
-  committedInOwnTerm: (count, total) => `${total}곳 중 ${count}곳, 현재 임기라 커밋`,
+  stored: (count) => `사본 ${count}개`,
+  uncommitted: (count) => `사본 ${count}개, 이전 임기라 커밋 보류`,
+  committed: (count) => `사본 ${count}개, 커밋`,
+  committedInOwnTerm: (count) => `사본 ${count}개, 현재 임기라 커밋`,
   newRun: '새 실행: 같은 시작, 다른 결말',
 };
 

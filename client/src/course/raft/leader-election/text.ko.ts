@@ -15,7 +15,7 @@ export const leaderElectionLesson: typeof text.value = {
         },
         leaderless: {
           summary: '리더 없음',
-          headline: '다운된 노드도 세므로 아무도 3표 중 2표를 얻을 수 없습니다.',
+          headline: '당선에는 3표 중 2표가 필요한데, 투표할 노드가 모자랍니다.',
         },
       })[outcome],
   }),

@@ -78,11 +78,6 @@ export function drawChecks(run: TracedRun): Figure {
   ];
 }
 
-export function drawStates(run: TracedRun): Figure {
-  const actors = places.map((place, i) => ({ ...describeState(run, run.voters[i] ?? ''), ...place }));
-  return [network({ actors }), drawLogs(run, () => false)];
-}
-
 function drawCluster(run: TracedRun, links: Pick<Network, 'arrows' | 'cuts'>): Figure {
   const nodes = places.map((place, i) => ({ ...describeNode(run, run.voters[i] ?? ''), ...place }));
   return [

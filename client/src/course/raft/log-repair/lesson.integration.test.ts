@@ -9,14 +9,14 @@ import { logRepair } from './lesson.js';
 
 testLesson('a leader backs up twice, and overwrites the conflicting entry', logRepair, (at) => {
   const { first, third } = at('predict').facts;
-  const listRejected = (step: 'predict' | 'repaired') =>
+  const listRejected = (step: 'predict' | 'conclusion') =>
     at(step)
       .notes('append-rejected')
       .flatMap(({ node, data }) => (node === third ? [data['prevLogIndex']] : []));
   expect(listRejected('predict')).toEqual([]);
-  expect(listRejected('repaired')).toEqual([3, 2]);
-  expect(at('repaired').notes('log-truncated')).toMatchObject([{ node: first, data: { from: 2 } }]);
-  expect(at('repaired').labels).toEqual(
+  expect(listRejected('conclusion')).toEqual([3, 2]);
+  expect(at('conclusion').notes('log-truncated')).toMatchObject([{ node: first, data: { from: 2 } }]);
+  expect(at('conclusion').labels).toEqual(
     expect.arrayContaining([
       'rejected: no entry 3',
       'rejected: entry 2 is t1',
@@ -25,8 +25,8 @@ testLesson('a leader backs up twice, and overwrites the conflicting entry', logR
     ]),
   );
 
-  const { events, facts } = at('conclusion');
-  for (const node of [first, facts.second, third])
+  const { events } = at('conclusion');
+  for (const node of [first, at('diverged').facts.second, third])
     expect(listExecutedCommands(events, node)).toEqual(['pizza', 'soup', 'rice']);
 });
 

@@ -1,6 +1,6 @@
 import { defineLesson, ruleValues } from '../../../activities/lesson/lesson.js';
 import type { Nodes } from '../../../activities/stage/nodes.js';
-import type { Hold, Stage } from '../../../activities/stage/stage.js';
+import type { Stage } from '../../../activities/stage/stage.js';
 import { watchingSpeed } from '../../../activities/stage/start.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { campaign } from '../elections.js';
@@ -13,7 +13,7 @@ import {
   untilStored,
 } from '../set-up.js';
 import prose from './en.md';
-import { drawChecks, drawDivergence, drawIsolatedLeader, drawStates } from './figures.js';
+import { drawChecks, drawDivergence, drawIsolatedLeader } from './figures.js';
 import { text } from './text.js';
 
 /** A leader backs up until the consistency check passes, and replaces what follows (Raft, section 5.3). */
@@ -30,17 +30,15 @@ export const logRepair = defineLesson({
     isolated: { figure: drawIsolatedLeader },
     diverged: { figure: drawDivergence },
     predict: { figure: drawChecks, answer: 'two' },
-    repaired: { figure: drawChecks },
-    conclusion: { figure: drawStates },
+    conclusion: { figure: drawChecks },
     explore: {},
   },
   facts: {
     isolated: { first: String, tea: String },
-    diverged: { first: String, second: String, soup: String, rice: String },
+    diverged: { first: String, second: String, tea: String, soup: String, rice: String },
     predict: { first: String, third: String },
-    repaired: { first: String, third: String, tea: String },
+    conclusion: { first: String, third: String, tea: String },
     explore: { first: String },
-    conclusion: { second: String },
   },
   async *play(stage) {
     const { tea, soup, rice } = exampleValues.value;
@@ -52,21 +50,15 @@ export const logRepair = defineLesson({
     await commitWithoutFirst(stage, nodes);
     yield {
       step: 'diverged',
-      facts: { first, second, soup, rice },
+      facts: { first, second, tea, soup, rice },
       task: { action: 'closeTab', nodes: [second] },
     };
 
-    const heartbeats = await electThird(stage, nodes);
+    await electThird(stage, nodes);
     yield { step: 'predict', facts: { first, third } };
 
-    const lastIndex = await repair(stage, nodes);
-    yield { step: 'repaired', facts: { first, third, tea } };
-
-    await stage.restart(second);
-    await heartbeats.release();
-    await stage.resume();
-    await untilApplied(stage, lastIndex, nodes);
-    yield { step: 'conclusion', facts: { second } };
+    await repair(stage, nodes);
+    yield { step: 'conclusion', facts: { first, third, tea } };
     yield { step: 'explore', facts: { first } };
   },
   experiment: {
@@ -114,21 +106,19 @@ async function commitWithoutFirst(stage: Stage, [, second, third]: Nodes<3>): Pr
   await commit(stage, second, rice, [second, third]);
 }
 
-/** Stops before the new leader's first AppendEntries. Returns the hold on its heartbeats, which would repeat each check. */
-async function electThird(stage: Stage, [first, , third]: Nodes<3>): Promise<Hold> {
+/** Stops before the new leader's first AppendEntries. Holds its heartbeats, which would repeat each check. */
+async function electThird(stage: Stage, [first, , third]: Nodes<3>): Promise<void> {
   await stage.restart(first);
-  const heartbeats = await stage.hold({ event: 'timeout', timer: 'heartbeat' }, [third]);
+  await stage.hold({ event: 'timeout', timer: 'heartbeat' }, [third]);
   const appends = await stage.hold({ event: 'send', kind: 'AppendEntries' }, [third]);
   await campaign(stage, third);
   await appends.releaseOnResume();
-  return heartbeats;
 }
 
-/** Runs until the follower has acknowledged and applied the leader's last index, and returns that index. */
-async function repair(stage: Stage, [first, , third]: Nodes<3>): Promise<number> {
+/** Runs until the follower has acknowledged and applied the leader's last entry. */
+async function repair(stage: Stage, [first, , third]: Nodes<3>): Promise<void> {
   const { lastIndex } = await stage.until(() => stage.observe(third));
   await stage.resume();
   await stage.until(() => stage.observe(third)?.progress?.[first]?.match === lastIndex);
   await untilApplied(stage, lastIndex, [first]);
-  return lastIndex;
 }

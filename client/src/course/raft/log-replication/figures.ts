@@ -1,7 +1,7 @@
 import { majority, type NodeId } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
 import type { Actor } from '../../../figure/parts/actor.js';
-import type { Arrow } from '../../../figure/parts/arrow.js';
+import { type Arrow, markIfNotSentYet } from '../../../figure/parts/arrow.js';
 import { countTowardsQuorum, disk } from '../../../figure/parts/details.js';
 import { logs } from '../../../figure/parts/logs.js';
 import { network } from '../../../figure/parts/network.js';
@@ -14,11 +14,27 @@ import { text } from './text.js';
 /** The index of the entry that the lesson follows. */
 export const entryIndex = 2;
 
-/** Draws the latest write: the request, its replication and the reply. */
+/** The stages of a write, which its figure numbers in this order. */
+const stages = ['request', 'append', 'send', 'acknowledge', 'reply'] as const;
+type WriteStage = (typeof stages)[number];
+
+/** Draws the latest write. Once the leader has the lesson's entry, it numbers the stages that have begun. */
 export function drawWrite(run: TracedRun): Figure {
   const [leader = ''] = run.voters;
   const exchange = describeExchange(run, leader);
-  return drawCluster(run, exchange.toSpliced(1, 0, ...describeReplication(run)));
+  if (run.log(leader).cells.length < entryIndex) return drawCluster(run, exchange);
+  const number = (stage: WriteStage, label: string) => `${stages.indexOf(stage) + 1}. ${label}`;
+  const numberArrow = (stage: WriteStage, arrow: Arrow): Arrow => ({
+    ...arrow,
+    label: arrow.label && number(stage, arrow.label),
+  });
+  const arrows = [
+    ...exchange.map((arrow, i) => numberArrow(i === 0 ? 'request' : 'reply', arrow)),
+    ...describeReplication(run).map((arrow) =>
+      numberArrow(arrow.from === leader ? 'send' : 'acknowledge', arrow),
+    ),
+  ];
+  return drawCluster(run, arrows, { leaderLine: number('append', text.value.figure.appended) });
 }
 
 /** Draws the message from which a follower learns that the entry is committed. */
@@ -45,7 +61,9 @@ export function drawTrial(run: TracedRun): Figure {
   const [leader = '', successor = ''] = run.voters;
   if (run.isUp(leader)) return drawWrite(run);
   const request = describeExchange(run, successor).slice(0, 1);
-  return drawCluster(run, request.length > 0 ? request : describeElection(run, successor), successor);
+  return drawCluster(run, request.length > 0 ? request : describeElection(run, successor), {
+    clientNode: successor,
+  });
 }
 
 function describeExchange(run: TracedRun, leader: NodeId): readonly Arrow[] {
@@ -56,7 +74,7 @@ function describeExchange(run: TracedRun, leader: NodeId): readonly Arrow[] {
     .map((message, i) => ({ ...message, label: i === 0 ? request : 'OK', tone: entry?.tone }));
 }
 
-/** Returns the messages that carry the entry to running followers, once one has left, and their acknowledgements. */
+/** Returns the messages that carry the entry to running followers, and their acknowledgements. */
 function describeReplication(run: TracedRun): readonly Arrow[] {
   const messages = run
     .messages('AppendEntries', 'AppendEntriesResponse')
@@ -64,22 +82,21 @@ function describeReplication(run: TracedRun): readonly Arrow[] {
   const appends = messages.filter(
     ({ entries, summary }) => entries > 0 && summary['prevLogIndex'] === entryIndex - 1,
   );
-  if (appends.every(({ fate }) => fate === 'held')) return [];
   const acknowledgements = messages.filter(({ summary }) => summary['matchIndex'] === entryIndex);
   const label = `AppendEntries\n${run.getCommand(entryIndex) ?? ''}`;
   return [
-    ...keepLatest(appends).map((message) => ({
-      ...message,
-      tone: findValueTone(run.getCommand(entryIndex)),
-      ...(message.fate !== 'held' && { label }),
-    })),
+    ...keepLatest(appends).map((message) => {
+      const arrow = { ...message, tone: findValueTone(run.getCommand(entryIndex)) };
+      const isLabelled = message.fate !== 'held' || message.to === run.voters[1];
+      return isLabelled ? markIfNotSentYet({ ...arrow, label }) : arrow;
+    }),
     ...keepFirst(acknowledgements).map((message) => ({ ...message, label: text.value.figure.stored })),
   ];
 }
 
-/** Returns a node with the entry on its disk. A leader also shows how many copies it knows of. */
-function describeStorage(run: TracedRun, id: NodeId): Actor {
-  const [node, state, labels] = [describeNode(run, id), run.observe(id), text.value.figure];
+/** Returns a node with the entry on its disk. With `leaderLine`, it shows that line and how many copies it knows of. */
+function describeStorage(run: TracedRun, id: NodeId, leaderLine?: string): Actor {
+  const [node, state] = [describeNode(run, id), run.observe(id)];
   const command = run.log(id).cells[entryIndex - 1]?.text;
   if (
     command === undefined ||
@@ -89,16 +106,28 @@ function describeStorage(run: TracedRun, id: NodeId): Actor {
     return node;
   const copies =
     1 + run.voters.filter((other) => (state?.progress?.[other]?.match ?? 0) >= entryIndex).length;
-  const { length } = run.voters;
-  const count = node.isLeader && state?.epoch === 1 && countTowardsQuorum('copies', copies, majority(length));
-  return { ...node, details: [...(node.details ?? []), disk(labels.onDisk(command)), count] };
+  const lines =
+    leaderLine === undefined
+      ? [disk(text.value.figure.onDisk(command))]
+      : [
+          { ...disk(leaderLine), tone: findValueTone(command) ?? 'plain', isBold: true },
+          countTowardsQuorum('copies', copies, majority(run.voters.length)),
+        ];
+  return { ...node, details: [...(node.details ?? []), ...lines] };
 }
 
-function drawCluster(run: TracedRun, arrows: readonly Arrow[], clientNode = run.voters[0] ?? ''): Figure {
+function drawCluster(
+  run: TracedRun,
+  arrows: readonly Arrow[],
+  {
+    clientNode = run.voters[0] ?? '',
+    leaderLine,
+  }: { readonly clientNode?: NodeId; readonly leaderLine?: string } = {},
+): Figure {
   const [leader = '', follower = '', lagging = ''] = run.voters;
   const actors = [
     { ...run.client(clientNode), x: 0.07, y: 0.16 },
-    { ...describeStorage(run, leader), x: 0.66, y: 0.16 },
+    { ...describeStorage(run, leader, leaderLine), x: 0.66, y: 0.16 },
     { ...describeStorage(run, follower), x: 0.16, y: 0.9 },
     { ...describeStorage(run, lagging), x: 0.85, y: 0.9 },
   ];
@@ -114,7 +143,6 @@ function drawCluster(run: TracedRun, arrows: readonly Arrow[], clientNode = run.
     network({
       actors,
       arrows,
-      isNumbered: true,
       card: { width: 124, rowCount: 3 },
       minSize: { width: 324, height: 265 },
     }),

@@ -4,19 +4,35 @@ import { expect } from 'vitest';
 import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
 import { logReplication } from './lesson.js';
 
-testLesson('the leader is the first to apply an entry, once a majority stores it', logReplication, (at) => {
+testLesson('the leader is the first to append an entry, and the first to apply it', logReplication, (at) => {
   const { leader, follower, lagging } = at('log').facts;
   const voters = [leader, follower, lagging];
   const storing = (step: 'append' | 'predict') =>
     voters.filter((node) => at(step).observe(node)?.detail['durableIndex'] === 2);
   const applying = (step: 'predict' | 'applied' | 'notified' | 'conclusion') =>
     voters.filter((node) => at(step).observe(node)?.appliedIndex === 2);
+  expect(at('log').labels.join()).not.toContain('tea');
   expect(storing('append')).toEqual([leader]);
+  expect(voters.map((node) => at('append').observe(node)?.lastIndex)).toEqual([2, 1, 1]);
+  expect(at('append').observe(leader)?.progress).toMatchObject({
+    [follower]: { match: 1 },
+    [lagging]: { match: 1 },
+  });
+  expect(at('append').labels).toEqual(
+    expect.arrayContaining(['2. in own log', '3. AppendEntries', '(not sent yet)']),
+  );
   expect(storing('predict')).toEqual([leader, follower]);
   expect(applying('predict')).toEqual([]);
   expect(applying('applied')).toEqual([leader]);
   expect(at('applied').labels).toEqual(
-    expect.arrayContaining(['1. write tea', '2. AppendEntries', '3. stored', '4. OK', 'tea on disk', '2/2']),
+    expect.arrayContaining([
+      '1. write tea',
+      '2. in own log',
+      '3. AppendEntries',
+      '4. stored',
+      '5. OK',
+      '2/2',
+    ]),
   );
   expect(applying('notified')).toEqual([leader, follower]);
   expect(applying('conclusion')).toEqual(voters);

@@ -11,7 +11,10 @@ import { text } from './text.js';
 
 const commonFacts = { leader: String, follower: String, lagging: String, pizza: String, tea: String };
 
-/** An entry is committed once a majority stores it. The leader learns that first (Raft, section 5.3). */
+/**
+ * A leader appends an entry to its own log, and then sends it. The entry is committed once a majority stores it,
+ * and the leader learns that first (Raft, section 5.3).
+ */
 export const logReplication = defineLesson({
   prose,
   text,
@@ -22,7 +25,7 @@ export const logReplication = defineLesson({
     load: () => import('../../../../../shared/protocols/src/raft/follower.ts?raw'),
   },
   steps: {
-    log: { figure: drawWrite },
+    log: { figure: drawWrite, answer: 'beforeSending' },
     append: { figure: drawWrite },
     predict: { figure: drawWrite, answer: 'leader' },
     applied: { figure: drawWrite },

@@ -29,6 +29,7 @@ export const text = defineText('logReplicationLesson', {
   }),
   figure: {
     write: (value: string) => `write ${value}`,
+    appended: 'in own log',
     stored: 'stored',
     onDisk: (value: string) => `${value} on disk`,
     commitIndex: (index: number) => `commit index ${index}`,

@@ -24,16 +24,6 @@ export const newVoterCount = 3;
 /** The number of nodes on the first leader's side of the partition. */
 const leftCount = majority(newVoterCount);
 
-export function drawPlan(run: TracedRun): Figure {
-  const nodes = listNodes(run);
-  const regions = [nodes, nodes.slice(0, newVoterCount)].map((ids) => ({
-    ids,
-    label: nameVoters(ids),
-    tone: 'muted' as const,
-  }));
-  return drawCluster(run, describeConfigurations(run), regions);
-}
-
 export function drawConfigurations(run: TracedRun): Figure {
   return drawCluster(run, describeConfigurations(run));
 }
@@ -94,16 +84,21 @@ export function drawCommits(run: TracedRun): Figure {
   return [withTitle(cluster, labels.value.newRun), ...others];
 }
 
+/** With `regions`, the nodes show the configurations that they would use halfway through a direct switch. */
 function drawCluster(run: TracedRun, bands: readonly QuorumBand[], regions: Network['regions'] = []): Figure {
   const nodes = listNodes(run);
   const [leader = '', , rival = ''] = nodes;
   const isPartitioned = run.isCut(leader, rival);
   const actors = nodes.map((node, i) => ({
     ...describeNode(run, node),
-    ...(regions.length === 0 && { value: undefined }),
+    value: undefined,
     x: (i + 0.5) / oldVoterCount,
     y: 0.72,
-    details: [regions.length === 0 && describeMembership(node, run.observe(node))],
+    details: [
+      regions.length === 0
+        ? describeMembership(node, run.observe(node))
+        : labels.value.names[i < leftCount ? 'new' : 'old'],
+    ],
   }));
   const arrows = (isPartitioned ? [leader, rival] : [])
     .flatMap((node) => describeLastCommand(run, node))

@@ -21,7 +21,6 @@ import {
   drawCommits,
   drawConfigurations,
   drawDisjointMajorities,
-  drawPlan,
   newVoterCount,
 } from './figures.js';
 import { text } from './text.js';
@@ -40,7 +39,6 @@ export const membershipChange = defineLesson({
     load: () => import('../../../../../shared/protocols/src/raft/configuration.ts?raw'),
   },
   steps: {
-    plan: { figure: drawPlan },
     disjoint: { figure: drawDisjointMajorities },
     joint: { figure: drawChange },
     predict: { figure: drawConfigurations, answer: 'rival' },
@@ -49,8 +47,7 @@ export const membershipChange = defineLesson({
     explore: {},
   },
   facts: {
-    plan: { fourth: String, fifth: String },
-    disjoint: { leader: String, follower: String },
+    disjoint: { leader: String, follower: String, fourth: String, fifth: String },
     joint: { leader: String },
     predict: { leader: String, follower: String, rival: String },
     blocked: { leader: String, rival: String },
@@ -59,8 +56,7 @@ export const membershipChange = defineLesson({
   async *play(stage) {
     const nodes = await startCluster(stage);
     const [leader, follower, rival, fourth, fifth] = nodes;
-    yield { step: 'plan', facts: { fourth, fifth } };
-    yield { step: 'disjoint', facts: { leader, follower } };
+    yield { step: 'disjoint', facts: { leader, follower, fourth, fifth } };
 
     await stage.setSpeed(watchingSpeed);
     const appends = await beginChange(stage, nodes);

@@ -6,7 +6,7 @@ export const membershipChangeLabels: typeof labels.value = {
   removed: '제외됨',
   newRun: ['새 실행', '이번에는 파티션 없음'],
   needsBoth: (name) => `${name}, 둘 다 필요`,
-  commit: (index) => `${index}번 커밋 시점`,
+  commit: (index) => `인덱스 ${index} 커밋`,
   majorityOf: (name) => `${name} 과반수`,
   needs: (name, quorum, total) => `${name} 구성: ${total}개 중 ${quorum}개 필요`,
   count: (name, count, total, isMajority) =>

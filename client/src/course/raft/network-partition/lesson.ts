@@ -28,7 +28,6 @@ export const networkPartition = defineLesson({
     load: () => import('../../../../../shared/protocols/src/raft/follower.ts?raw'),
   },
   steps: {
-    partition: { figure: drawMinority },
     minority: { figure: drawMinority },
     twoLeaders: { figure: drawElection },
     predict: { figure: drawMajority, answer: 'newer' },
@@ -37,7 +36,6 @@ export const networkPartition = defineLesson({
     explore: {},
   },
   facts: {
-    partition: commonFacts,
     minority: commonFacts,
     twoLeaders: { oldLeader: String, newLeader: String, term: Number },
     predict: commonFacts,
@@ -51,8 +49,6 @@ export const networkPartition = defineLesson({
     const [oldLeader, newLeader, follower] = voters;
     const facts = { oldLeader, newLeader, tea, soup };
     await stage.setFaults(createLinkCutFaults([oldLeader], [newLeader, follower]));
-    yield { step: 'partition', facts };
-
     await stage.setSpeed(watchingSpeed);
     await stage.resume();
     stage.beginSubmit(oldLeader, tea);

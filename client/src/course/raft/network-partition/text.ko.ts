@@ -12,7 +12,7 @@ export const networkPartitionLesson: typeof text.value = {
           headline: '어느 쪽도 과반수가 아니어서 두 클라이언트 모두 기다립니다.',
         };
       return second === undefined
-        ? { summary: `${first}만 커밋`, headline: `과반수 쪽 클라이언트가 쓴 ${first}만 커밋됩니다.` }
+        ? { summary: `${first}만 커밋`, headline: `과반수 쪽 클라이언트가 보낸 ${first}만 커밋됩니다.` }
         : { summary: '둘 다 커밋', headline: '두 클라이언트 모두 과반수 쪽에 있어서 OK를 받습니다.' };
     },
   }),
@@ -20,7 +20,7 @@ export const networkPartitionLesson: typeof text.value = {
     client: (letter) => `클라이언트 ${letter}`,
     newerTerm: '더 높은 임기',
     retry: (command) => `${command} 재시도`,
-    reaches: (count, total) => `${total}곳 중 ${count}곳 연결`,
+    reaches: (count, total) => `${total}개 중 ${count}개 연결`,
     unanswered: (command) => `${command}, OK 없음`,
   },
 };

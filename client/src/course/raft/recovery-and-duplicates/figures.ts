@@ -6,35 +6,28 @@ import { disk } from '../../../figure/parts/details.js';
 import type { LocalEvent } from '../../../figure/parts/lanes.js';
 import type { LogCell } from '../../../figure/parts/logs.js';
 import { logs } from '../../../figure/parts/logs.js';
-import { network, triangle } from '../../../figure/parts/network.js';
 import { type Sequence, sequence } from '../../../figure/parts/sequence.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findValueTone } from '../../../figure/value-tone.js';
 import { clearCommitsIfCrashed, describeNode } from '../figure-parts.js';
 import { labels } from './text.js';
 
-const places = [{ ...triangle.top, x: 0.72 }, triangle.left, triangle.right].map((place) => ({
-  ...place,
-  card: { width: 146, rowCount: 2 },
-}));
-const clientPlace = { x: 0.05, y: 0.14 } as const;
 /** The log indexes of the client's second order and of its retry. */
 const [orderIndex, retryIndex] = [2, 3];
 
-/** Draws what each node has on its disk and in its memory, and the latest order at the first leader. */
+/** Draws the first order and where the follower keeps it, and then the follower's crash and the second order. */
 export function drawStorage(run: TracedRun): Figure {
-  const [leader = '', , client = ''] = run.voters;
-  const { memory, pizzas, lost } = labels.value;
-  const nodes = places.map((place, i) => {
-    const node = run.voters[i] ?? '';
-    const [isUp, { size }] = [run.isUp(node), run.getExecutedCommands(node)];
-    const details = [disk(formatVote(run, node)), memory(isUp ? pizzas(size) : lost)];
-    return { ...describeNode(run, node), ...place, value: undefined, details };
-  });
-  const state = run.observe(leader);
-  if (state?.role !== 'leader' || !run.isUp(leader)) return [network({ actors: nodes }), drawLogs(run)];
-  const arrows = describeRequest(run, leader, state.lastIndex);
-  return [network({ actors: [...nodes, { ...run.client(client), ...clientPlace }], arrows }), drawLogs(run)];
+  const [leader = '', at = ''] = run.voters;
+  const { onDisk, inMemory, pizzas, crashed } = labels.value;
+  const hasSecondOrder = run.getCommand(orderIndex) !== undefined;
+  return drawSequence(run, [
+    describeRequest(run, leader, 1),
+    [{ at, ...disk(onDisk(formatVote(run, at))) }],
+    [{ at, text: inMemory(pizzas(1)) }],
+    run.isUp(at) ? [] : [{ at, text: crashed, tone: 'fault', isBold: true }],
+    hasSecondOrder ? describeRequest(run, leader, orderIndex) : [],
+    describeExecution(run, leader, orderIndex),
+  ]);
 }
 
 /** Draws the follower's restart, and both copies of the message with the entry that it missed. */
@@ -85,6 +78,16 @@ export function drawRetry(run: TracedRun): Figure {
   ]);
 }
 
+/** Draws the first leader's restart, and what its state machine does with each entry. */
+export function drawReplay(run: TracedRun): Figure {
+  const [at = ''] = run.voters;
+  if (!run.isUp(at)) return drawRetry(run);
+  return drawSequence(run, [
+    [{ at, ...disk(labels.value.readsLog) }],
+    ...[1, orderIndex, retryIndex].map((index) => describeExecution(run, at, index)),
+  ]);
+}
+
 function drawSequence(run: TracedRun, rows: Sequence['rows']): Figure {
   const nodes = run.voters.map((node): Actor => {
     const executed = run.getExecutedCommands(node);
@@ -128,22 +131,19 @@ function describeExecution(run: TracedRun, at: NodeId, index: number): readonly 
   return [{ at, text, tone: outcome === 'repeated' ? 'fault' : 'plain', isBold: index === retryIndex }];
 }
 
-/** Returns the client's latest request to a node, labelled with the order at `index`. */
+/** Returns the client's request to a node for the order at `index`, which is its first request or its latest. */
 function describeRequest(run: TracedRun, node: NodeId, index: number): readonly Arrow[] {
   const client = run.client(run.voters[2] ?? '').id;
   // The client also retries at the crashed leader, where nothing is delivered.
-  return run
+  const request = run
     .messages('ClientRequests')
     .filter(
       ({ from, to, fate }) =>
         from === client && to === node && (fate === 'delivered' || node !== run.voters[0]),
     )
-    .slice(-1)
-    .map((request) => ({
-      ...request,
-      tone: findValueTone(run.getCommand(index)),
-      label: formatOrder(run, index),
-    }));
+    .at(index < orderIndex ? 0 : -1);
+  if (request === undefined) return [];
+  return [{ ...request, tone: findValueTone(run.getCommand(index)), label: formatOrder(run, index) }];
 }
 
 function formatOrder(run: TracedRun, index: number): string {

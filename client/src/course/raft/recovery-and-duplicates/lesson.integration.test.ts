@@ -7,6 +7,8 @@ import { recoveryAndDuplicates } from './lesson.js';
 
 testLesson('a node recovers its log, and duplicates take effect once', recoveryAndDuplicates, (at) => {
   const { leader, follower } = at('recovered').facts;
+  expect(at('disk').labels).toContain('in memory: 1 pizza');
+  expect(at('missed').labels).toEqual(expect.arrayContaining(['crash: memory lost', 'executes #2']));
   const sinceRestart = at('recovered')
     .events.slice(at('missed').events.length)
     .filter(({ node }) => node === follower);
@@ -28,6 +30,9 @@ testLesson('a node recovers its log, and duplicates take effect once', recoveryA
   expect(at('skipped').observe(follower)).toMatchObject({ lastIndex: 3, appliedIndex: 3 });
   expect(at('skipped').labels).toEqual(
     expect.arrayContaining(['OK (never sent)', '#2 already executed', 'skipped', '2 pizzas']),
+  );
+  expect(at('conclusion').labels).toEqual(
+    expect.arrayContaining(['executes #1', 'executes #2', '#2 already executed']),
   );
   for (const node of [leader, follower])
     expect(listExecutedCommands(at('conclusion').events, node)).toHaveLength(2);

@@ -7,7 +7,7 @@ import { exampleValues } from '../../../ui/text/example-values.js';
 import { campaign } from '../elections.js';
 import { commit, listExecutedCommands, startRaft, untilAppended, untilApplied } from '../set-up.js';
 import prose from './en.md';
-import { drawRecovery, drawRetry, drawStorage } from './figures.js';
+import { drawRecovery, drawReplay, drawRetry, drawStorage } from './figures.js';
 import { text } from './text.js';
 
 /** The number of orders that the client places. Its retry is the next log entry. */
@@ -32,7 +32,7 @@ export const recoveryAndDuplicates = defineLesson({
     recovered: { figure: drawRecovery },
     predict: { figure: drawRetry, answer: 'skipped' },
     skipped: { figure: drawRetry },
-    conclusion: { figure: drawStorage },
+    conclusion: { figure: drawReplay },
     explore: {},
   },
   facts: {
@@ -40,7 +40,7 @@ export const recoveryAndDuplicates = defineLesson({
     missed: { follower: String },
     recovered: { leader: String, follower: String },
     predict: { leader: String, follower: String },
-    skipped: { follower: String },
+    skipped: { leader: String, follower: String },
     conclusion: { leader: String },
   },
   async *play(stage) {
@@ -63,7 +63,7 @@ export const recoveryAndDuplicates = defineLesson({
     yield { step: 'predict', facts: { leader, follower } };
 
     await retryAtNextLeader(stage, nodes);
-    yield { step: 'skipped', facts: { follower } };
+    yield { step: 'skipped', facts: { leader, follower } };
 
     await stage.restart(leader);
     await stage.resume();

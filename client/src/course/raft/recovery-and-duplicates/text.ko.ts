@@ -2,11 +2,13 @@ import type { labels, text } from './text.js';
 
 export const recoveryAndDuplicatesLabels: typeof labels.value = {
   log: '로그',
-  vote: (term, name) => `임기 ${term}, 투표 ${name}`,
-  memory: (contents) => `메모리: ${contents}`,
-  lost: '사라짐',
+  vote: (term, name) => `임기 ${term}, ${name}에게 투표`,
+  onDisk: (vote) => `디스크: 로그, ${vote}`,
+  inMemory: (count) => `메모리: ${count}`,
+  crashed: '다운: 메모리 내용 사라짐',
   pizzas: (count) => `피자 ${count}판`,
-  reads: (vote) => `재시작: 로그, ${vote} 읽음`,
+  reads: (vote) => `복구: 로그, ${vote}`,
+  readsLog: '재시작: 로그 읽음',
   copy: (message) => `${message} (중복)`,
   stores: (index) => `엔트리 ${index} 저장`,
   alreadyStored: '이미 저장됨',
