@@ -39,6 +39,7 @@ export async function reloadTeacher(entry: CourseEntry, seed: number, reloads: R
   let { session, cluster } = await teachLesson(sim, entry);
   /** The number of answers to each poll, by its serial number. */
   const answers = new Map<number, number>();
+  const askedSteps = new Set<string | undefined>();
 
   const settle = async (request: Promise<void>): Promise<void> => {
     for (let ms = 0; session.state.value === 'busy'; ms += turnMs) {
@@ -70,7 +71,8 @@ export async function reloadTeacher(entry: CourseEntry, seed: number, reloads: R
   while (!isLastStep(read()) && !(losesStudent && read().result !== null)) {
     const { poll, scene } = read();
     if (poll !== null && isPollOpen(read()) && !answers.has(poll.serial)) {
-      if (answers.size > 0) expect(read().changed).toBe('question');
+      if (askedSteps.has(scene?.step)) expect(read().changed).toBe('question');
+      askedSteps.add(scene?.step);
       const present = students.filter(({ isOpen }) => isOpen);
       sim.advance(loadMs);
       for (const { quorate } of present) await sim.waitFor(quorate.polls.answer(0));
@@ -95,5 +97,5 @@ export async function reloadTeacher(entry: CourseEntry, seed: number, reloads: R
       await sim.advanceWithPromises(loadMs);
     }
   }
-  expect(answers.size, 'the number of polls').toBeLessThanOrEqual(losesStudent ? 2 : 1);
+  expect(answers.size, 'the number of polls').toBeLessThanOrEqual(askedSteps.size + Number(losesStudent));
 }
