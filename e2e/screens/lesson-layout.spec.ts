@@ -142,7 +142,7 @@ class LayoutReport {
     const hidden = name === 'phone' ? await page.evaluate(findHiddenTeaching) : [];
     // A phone's text scrolls behind the pinned parts, which the remaining checks would report as an overlap.
     const unpinning = await page.addStyleTag({
-      content: '.scene, .lesson-buttons { position: static !important }',
+      content: '.top-bar, .scene, .lesson-buttons { position: static !important }',
     });
     const box = await page.locator('.figure').evaluate((figure) => {
       const { x, y, width, height } = figure.getBoundingClientRect();

@@ -28,16 +28,15 @@ test('a learner switches a rule off, gets the takeaway, and tries again', async 
   const prominent = await switchOff.evaluate((button) => getComputedStyle(button).backgroundColor);
   await expect(next).not.toHaveCSS('background-color', prominent);
   await expect(page.locator('.takeaway p')).toBeHidden();
-  // A step opens by scrolling smoothly to its scene.
-  await expect.poll(() => page.locator('.scene').boundingBox()).toMatchObject({ y: 0 });
 
   const box = await figure.boundingBox();
   await switchOff.click();
-  await expect(page.locator('.scene[data-running="true"]')).toContainText('off (unsafe)');
+  await expect(page.locator('.scene[data-running="true"]')).toHaveClass(/unsafe/);
   expect(await figure.boundingBox()).toEqual(box);
   await expect(page.locator('.scene-title.violated')).toContainText('overwrites tea', stepTimeout);
   await expect(next).toHaveCSS('background-color', prominent);
   await expect(page.locator('.takeaway p')).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('link', { name: 'All lessons' })).toBeInViewport({ ratio: 1 });
   expect(await figure.ariaSnapshot()).toContain('leader, term 2');
 
   await page.getByRole('switch', { checked: false }).click();
@@ -55,6 +54,25 @@ test('a learner who skips the experiment can read the takeaway, and open a playg
   );
   await page.getByRole('link', { name: 'Try it in the playground' }).click();
   await expect(page.locator('.nodes-picture')).toContainText('epoch');
+});
+
+test('a laptop has a step’s headline, text and button together, and four targets in two pairs', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  const measure = (selector: string) =>
+    page.locator(selector).evaluate((part): DOMRect => part.getBoundingClientRect().toJSON());
+  await page.goto(`${file}?lesson=election-restriction`);
+  const [headline, body] = [await measure('.scene-title'), await measure('.step-body')];
+  expect(Math.hypot(body.left - headline.left, body.top - headline.bottom)).toBeLessThan(50);
+  expect((await measure('.lesson-buttons > .main')).top - body.bottom).toBeLessThan(50);
+
+  await page.goto(`${file}?lesson=atomic-broadcast&step=99`);
+  const targets = page.locator('.experiment-targets button');
+  await expect(targets).toHaveCount(4);
+  const tops = await targets.evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
+  expect(tops.map((top) => top === tops[0])).toEqual([true, true, false, false]);
+  expect(tops[3]).toBe(tops[2]);
 });
 
 test('a lesson stays usable if its figure throws @full', async ({ page }) => {

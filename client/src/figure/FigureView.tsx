@@ -28,6 +28,8 @@ type Props = {
    * below the page's smallest text.
    */
   readonly preferredSize?: Size;
+  /** Replaces `maxFontSizeRem` for a figure that has a page to itself. */
+  readonly maxTextRem?: number;
   /** A canvas that is only scaled, in a container of the same proportions. It is drawn without measuring the page. */
   readonly fixedCanvas?: Size | undefined;
   /** Renders the moving shapes. `scale` is in CSS pixels per figure unit. */
@@ -42,13 +44,14 @@ export function FigureView({
   selectable,
   playback,
   preferredSize,
+  maxTextRem = maxFontSizeRem,
   fixedCanvas,
   renderMotion,
 }: Props) {
   const { ref, size } = useSize<HTMLElement>();
   const canvas = useMemo(
-    () => fixedCanvas ?? chooseCanvas(size, preferredSize),
-    [size, preferredSize, fixedCanvas],
+    () => fixedCanvas ?? chooseCanvas(size, preferredSize, maxTextRem),
+    [size, preferredSize, maxTextRem, fixedCanvas],
   );
   // As a signal, the style follows each pause without redrawing the figure.
   const style = useMemo(() => computed(() => formatPlaybackStyle(playback)), [playback]);
@@ -81,8 +84,8 @@ export function FigureView({
   );
 }
 
-function chooseCanvas(element: Size, preferred: Size | undefined): Size {
-  const maxScale = (maxFontSizeRem * rootFontPx()) / fontSize;
+function chooseCanvas(element: Size, preferred: Size | undefined, maxTextRem: number): Size {
+  const maxScale = (maxTextRem * rootFontPx()) / fontSize;
   if (preferred === undefined) return fitCanvas(element, maxScale);
   const fit = Math.min(element.width / preferred.width, element.height / preferred.height);
   const scale = clamp(fit, smallFontPx() / fontSize, maxScale);

@@ -1,7 +1,7 @@
 import type { playerText, waitText } from './text.js';
 
 export const lessonPlayer: typeof playerText.value = {
-  place: (unit, number, count) => `${unit} · 레슨 ${number}/${count}`,
+  place: (unit, number, count) => `${unit} · ${number}/${count}`,
   step: (number, count) => `장면 ${count}개 중 ${number}번째`,
   back: '이전',
   next: '다음',

@@ -2,7 +2,7 @@ import { defineText } from '../../ui/text/language.js';
 import { joinNames } from '../../ui/text/lists.en.js';
 
 export const playerText = defineText('lessonPlayer', {
-  place: (unit: string, number: number, count: number) => `${unit} · lesson ${number} of ${count}`,
+  place: (unit: string, number: number, count: number) => `${unit} · ${number} of ${count}`,
   step: (number: number, count: number) => `Step ${number} of ${count}`,
   back: 'Back',
   next: 'Next',

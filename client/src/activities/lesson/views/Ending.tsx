@@ -1,8 +1,11 @@
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { formatRoute } from '../../../ui/platform/routes.js';
+import { scrollIntoView } from '../../../ui/platform/scroll-into-view.js';
 import { useCluster } from '../../../workbench/stores/index.js';
 import type { Lesson } from '../lesson.js';
 import { markUpExampleValues } from '../step-text.js';
 import { playerText } from '../text.js';
+import { useIsUpright } from './LessonLayout.js';
 import { ColouredSentence } from './StepView.js';
 import './step.css';
 
@@ -11,8 +14,14 @@ const maxPlaygroundNodes = 8;
 
 /** Shows the sentence to remember. It is folded until `isOpen`, because it gives away the experiment's outcome. */
 export function Takeaway({ lesson, isOpen }: { readonly lesson: Lesson; readonly isOpen: boolean }) {
+  const ref = useRef<HTMLDetailsElement>(null);
+  const isUpright = useIsUpright();
+  useLayoutEffect(() => {
+    // On a phone, the layout scrolls the page.
+    if (isOpen && !isUpright) scrollIntoView(ref.current);
+  }, [isOpen]);
   return (
-    <details class="takeaway" open={isOpen}>
+    <details ref={ref} class="takeaway" open={isOpen}>
       <summary>{playerText.value.takeaway}</summary>
       <p>
         <ColouredSentence text={markUpExampleValues(lesson.text.value.takeaway)} />

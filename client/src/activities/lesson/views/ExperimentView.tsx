@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { estimateWidth } from '../../../figure/shapes.js';
 import { Button } from '../../../ui/Button.js';
 import { stripMarkup } from '../../../ui/text/sentence.js';
 import { useCommands } from '../../../workbench/stores/index.js';
@@ -91,46 +92,54 @@ function Setting({ label, value }: { readonly label: string; readonly value: str
   );
 }
 
-function TargetButtons({ experiment, label, disabledReason, controls }: ControlProps) {
+/** Maximum total width of the labels that share a row, in the units of a figure. */
+const maxRowWidth = 160;
+
+type Target = { readonly label: string; readonly value: ExperimentValue; readonly isPressed: boolean };
+
+/** Shows buttons in full rows, so that four are one row or two pairs. */
+function Targets(props: ControlProps & { readonly targets: readonly Target[] }) {
+  const { label, targets, disabledReason, controls } = props;
+  const count = targets.length;
+  const width = count * Math.max(...targets.map((target) => estimateWidth(stripMarkup(target.label))));
   return (
-    <fieldset class="experiment-targets">
+    <fieldset
+      class="experiment-targets"
+      style={{ '--columns': count % 2 === 0 && width > maxRowWidth ? 2 : count }}
+    >
       <legend>{stripMarkup(label)}</legend>
-      {experiment.definition.values.map((value) => (
+      {targets.map((target, i) => (
         <Button
-          key={value}
-          pressed={value === experiment.chosen.value}
+          key={i}
+          pressed={target.isPressed}
           disabledReason={disabledReason}
-          onClick={() => controls.choose(value)}
+          onClick={() => controls.choose(target.value)}
         >
-          {stripMarkup(experiment.formatValue(value))}
+          {stripMarkup(target.label)}
         </Button>
       ))}
     </fieldset>
   );
 }
 
+function TargetButtons(props: ControlProps) {
+  const { experiment } = props;
+  const targets = experiment.definition.values.map((value) => ({
+    label: experiment.formatValue(value),
+    value,
+    isPressed: value === props.value,
+  }));
+  return <Targets {...props} targets={targets} />;
+}
+
 /** A button for each node that can be clicked in the figure. */
-function NodeToggles({ experiment, label, value, disabledReason, controls }: ControlProps) {
-  return (
-    <fieldset class="experiment-targets">
-      <legend>{stripMarkup(label)}</legend>
-      {experiment.names.map((name, position) => {
-        const toggled = experiment.findClickedValue(position);
-        return (
-          toggled !== undefined && (
-            <Button
-              key={position}
-              pressed={hasNode(Number(value), position)}
-              disabledReason={disabledReason}
-              onClick={() => controls.choose(toggled)}
-            >
-              {stripMarkup(name)}
-            </Button>
-          )
-        );
-      })}
-    </fieldset>
-  );
+function NodeToggles(props: ControlProps) {
+  const { experiment } = props;
+  const targets = experiment.names.flatMap((label, position) => {
+    const value = experiment.findClickedValue(position);
+    return value === undefined ? [] : { label, value, isPressed: hasNode(Number(props.value), position) };
+  });
+  return <Targets {...props} targets={targets} />;
 }
 
 /** A slider whose value's outcome is shown while the thumb is dragged. Other pages follow when it is released. */

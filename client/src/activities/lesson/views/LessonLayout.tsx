@@ -78,8 +78,8 @@ export function LessonLayout({ step, isPlaying = false, heading, scene, children
 }
 
 /**
- * Returns the page's scroll position on a phone. The top bar scrolls away, and the text starts below the scene. The
- * page scrolls further only to show a question or an experiment's control.
+ * Returns the page's scroll position on a phone. The text starts below the scene, and a room's top bar scrolls
+ * away. The page scrolls further only to show a question or an experiment's control.
  */
 function chooseScrollTop(isPlaying: boolean): number {
   const measure = (selector: string, edge: 'top' | 'bottom'): number => {
@@ -88,14 +88,17 @@ function chooseScrollTop(isPlaying: boolean): number {
   };
   const scene = document.querySelector<HTMLElement>('.scene');
   if (scene === null) return 0;
-  const isPinned = getComputedStyle(scene).position === 'sticky';
-  const start = measure('.step-scroller', 'top') - scene.offsetHeight;
+  const { position, top } = getComputedStyle(scene);
+  const isPinned = position === 'sticky';
+  const sceneBottom = scene.offsetHeight + (isPinned ? Number.parseFloat(top) : 0);
+  const start = measure('.step-scroller', 'top') - sceneBottom;
   const control = '.step-question:enabled, .experiment-control';
   if (document.querySelector(control) === null || (isPlaying && !isPinned)) return start;
-  const toControl = Math.min(
-    measure('.lesson-step', 'bottom') - innerHeight,
-    measure(control, 'top') - (isPinned ? scene.offsetHeight : 0),
-  );
+  const aboveControl = measure(control, 'top') - (isPinned ? sceneBottom : 0);
+  // The takeaway is below the control, and takes the place of the experiment's instructions.
+  if (isPinned && document.querySelector('.takeaway[open]') !== null) return aboveControl;
+  const end = document.querySelector('.takeaway:not([open])') === null ? '.lesson-step' : '.experiment';
+  const toControl = Math.min(measure(end, 'bottom') - innerHeight, aboveControl);
   const isAnswered = document.querySelector('.step-question:enabled [aria-pressed="true"]') !== null;
   return Math.max(start, toControl, isAnswered ? measure('.lesson-buttons', 'bottom') - innerHeight : 0);
 }
@@ -118,7 +121,7 @@ export function LessonBar({ heading, children }: LessonBarProps) {
   return (
     <Header title={isUpright ? back : undefined}>
       {isUpright ? (
-        heading
+        <div class="lesson-title-bar">{heading}</div>
       ) : (
         <>
           <ContentsLink />

@@ -14,7 +14,7 @@ import { playerText } from '../text.js';
 import { PlaygroundLink, Takeaway } from './Ending.js';
 import { type ExperimentControls, ExperimentView, TrialList } from './ExperimentView.js';
 import { LessonBar, LessonLayout, useIsUpright } from './LessonLayout.js';
-import { SceneView } from './SceneView.js';
+import { SceneView, Scrubber } from './SceneView.js';
 import { LessonHeading, PredictionFeedback, StepBody, StepQuestion, useStepText } from './StepView.js';
 import './lesson-page.css';
 import './step.css';
@@ -55,6 +55,8 @@ export function LessonPage({ session, actions, nextLink }: PageProps) {
     choose: (value) => commands.act(async () => experiment?.choose(value)),
     skip: () => experiment?.skip(),
   };
+  const { player } = experiment ?? session;
+  const trials = experiment !== null && <TrialList {...{ experiment, controls }} />;
   const heading = <LessonHeading entry={entry} step={scenes.length} />;
   return (
     <>
@@ -69,7 +71,7 @@ export function LessonPage({ session, actions, nextLink }: PageProps) {
         after={
           experiment !== null && (
             <>
-              <TrialList {...{ experiment, controls }} />
+              {isUpright && trials}
               <Sources entry={entry} />
             </>
           )
@@ -77,6 +79,7 @@ export function LessonPage({ session, actions, nextLink }: PageProps) {
         buttons={
           <>
             <ActionButton action={actions.back} />
+            {isUpright && player !== undefined && <Scrubber player={player} />}
             <ActionButton action={actions.next} />
             {experiment !== null && (
               <div class="lesson-exit" data-due={experiment.isTried}>
@@ -99,7 +102,7 @@ export function LessonPage({ session, actions, nextLink }: PageProps) {
           />
         ) : (
           <>
-            <ExperimentView {...{ experiment, controls }} />
+            <ExperimentView {...{ experiment, controls }}>{!isUpright && trials}</ExperimentView>
             <Takeaway lesson={lesson} isOpen={experiment.isTried} />
           </>
         )}
@@ -131,6 +134,7 @@ function SoloScene({ session, actions, scene, experiment, controls }: SceneProps
   const stores = useStores();
   const isRunning = session.isRunning.value;
   const upcoming = session.upcoming.value;
+  const isUpright = useIsUpright();
   const { headline, question = headline } = useStepText(session.entry.lesson)(upcoming ?? scene);
   // A click on the node that the step's task names does the same as the button.
   const canContinue = !isRunning && !actions.next.disabledReason?.(stores);
@@ -140,6 +144,7 @@ function SoloScene({ session, actions, scene, experiment, controls }: SceneProps
       headline={isRunning && upcoming === undefined ? question : headline}
       figure={session.getFigure() ?? session.getFigure(-2)}
       player={(experiment ?? session).player}
+      hasStatus={!isUpright}
       clicks={new Map(nodes.map((node) => [node, () => stores.commands.act(() => session.next())]))}
       {...{ experiment, controls }}
     />

@@ -15,6 +15,9 @@ import './scene.css';
 /** The width up to which a headline keeps its fixed row, in the units of a figure. A class plan's may be wider. */
 const maxTitleWidth = 560;
 
+/** Maximum size of the figure's text, in rem. It stays below the headline's. */
+const maxTextRem = 1.4;
+
 /** What a click does, for each node that can be clicked. */
 type NodeClicks = ReadonlyMap<string, () => void>;
 
@@ -29,13 +32,15 @@ type Props = {
   readonly player?: FramePlayer | undefined;
   /** A few words about the origin of the figure, such as "Simulated". */
   readonly note?: string | undefined;
+  /** False if the page has no space for the row with the scrubber, the hint and the notes. */
+  readonly hasStatus?: boolean;
   /** Whether the figure is incomplete or out of date. */
   readonly isBusy?: boolean;
 };
 
 /** Shows a headline and a figure. */
 export function SceneView(props: Props) {
-  const { headline, experiment, player, note, isBusy } = props;
+  const { headline, experiment, player, note, isBusy, hasStatus = true } = props;
   const text = playerText.value;
   const figure = experiment?.figure ?? props.figure;
   const warning = figure?.warning;
@@ -47,27 +52,33 @@ export function SceneView(props: Props) {
       class={`panel scene ${warning === undefined ? '' : 'unsafe'}`}
       aria-busy={isBusy || experiment?.isBusy || figure === null}
       data-long-title={estimateWidth(stripMarkup(title)) > maxTitleWidth}
+      data-experiment={experiment !== null}
       data-running={figure?.isRunning}
     >
       <h2 class={`scene-title ${outcome?.isViolation === true ? 'violated' : ''}`} aria-live="polite">
-        <ColouredSentence text={markUpExampleValues(title)} />
+        <span>
+          <ColouredSentence text={markUpExampleValues(title)} />
+        </span>
       </h2>
       <FigureView
         getFigure={() => figure?.draw(figure.run) ?? null}
         label={text.figure}
+        maxTextRem={maxTextRem}
         playback={figure?.stores?.cluster.status ?? figure?.run.nowMs}
         selectable={[...clicks.keys()]}
         onSelect={({ node = '' }) => clicks.get(node)?.()}
       />
-      <div class="scene-status">
-        {player !== undefined && player.frames.length > 1 ? (
-          <Scrubber player={player} />
-        ) : (
-          clicks.size > 0 && <span class="scene-hint">{text.clickNode}</span>
-        )}
-        {warning !== undefined && <strong class="scene-warning">{warning}</strong>}
-        {note !== undefined && <strong>{note}</strong>}
-      </div>
+      {hasStatus && (
+        <div class="scene-status">
+          {player !== undefined && player.frames.length > 1 ? (
+            <Scrubber player={player} />
+          ) : (
+            clicks.size > 0 && <span class="scene-hint">{text.clickNode}</span>
+          )}
+          {warning !== undefined && <strong class="scene-warning">{warning}</strong>}
+          {note !== undefined && <strong>{note}</strong>}
+        </div>
+      )}
     </div>
   );
 }
@@ -85,8 +96,10 @@ function listClicks(
   );
 }
 
-function Scrubber({ player }: { readonly player: FramePlayer }) {
+/** Pauses, plays and scrubs a recording. Renders nothing if it has only one frame. */
+export function Scrubber({ player }: { readonly player: FramePlayer }) {
   const text = playerText.value;
+  if (player.frames.length <= 1) return null;
   const isPlaying = player.isPlaying.value;
   const label = isPlaying ? text.pause : player.isAtEnd.value ? text.replay : text.play;
   return (

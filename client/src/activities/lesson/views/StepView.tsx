@@ -40,8 +40,8 @@ export function LessonHeading({
   const stepNames = Object.keys(lesson.steps);
   return (
     <div class="lesson-heading">
-      <p class="muted">{groupName ?? text.place(unit.getTitle(), number, unit.lessonCount)}</p>
       <h1>{lesson.text.value.title}</h1>
+      <p class="muted">{groupName ?? text.place(unit.getTitle(), number, unit.lessonCount)}</p>
       <div class="lesson-progress" role="img" aria-label={text.step(step, stepNames.length)}>
         {stepNames.map((name, i) => (
           <span key={name} class={i < step ? 'reached' : ''} />
