@@ -48,8 +48,10 @@ function StepScene({ lesson, scene, experiment, controls, isLate }: StepProps) {
   const history = useMemo(() => new Map<string, Snapshot>(), []);
   const recorded = history.get(scene.step);
   const kept = isPast && recorded?.key === live?.key ? recorded : undefined;
-  const simulated = useSimulatedStep(entry, isPast && kept === undefined ? scenes : null);
-  const source = isPast ? simulated : live;
+  // Whatever made a replay necessary, such as a voter's reload, may have left the old run contradicting the text.
+  const isLiveRunUnfit = isPast || (replayTo !== undefined && lesson.isSimulated !== true);
+  const simulated = useSimulatedStep(entry, isLiveRunUnfit && kept === undefined ? scenes : null);
+  const source = isLiveRunUnfit ? simulated : live;
   const snapshot = useSnapshot(kept ?? source);
   const isLive = snapshot?.stores === stores;
   const isCurrent = isLive && !isPast && !isRunning && snapshot.key === live?.key;
@@ -80,7 +82,7 @@ function StepScene({ lesson, scene, experiment, controls, isLate }: StepProps) {
             ? text.catchingUp
             : undefined
       }
-      isBusy={isCatchingUp || (isPast && (kept ?? simulated) === null)}
+      isBusy={isCatchingUp || (isLiveRunUnfit && (kept ?? simulated) === null)}
     />
   );
 }
