@@ -42,6 +42,8 @@ for (const entry of course)
     }
   });
 
+const getSimulatedLabel = (page: Page) => page.getByText(/^Simulated( in a new run)?$/);
+
 test('a student closes the leader’s tab and the class predicts the result in a poll', async ({
   context,
   server,
@@ -95,6 +97,10 @@ test('in election-restriction, a student closes their tab and another answers, w
 
   await student.getByRole('button', { name: /Only / }).first().click();
   await expect(projector.getByText('1 of 1 answered')).toBeVisible();
+  await expect(teacher.locator('.answer-key, .right-answer')).toHaveCount(0);
+  await teacher.getByRole('button', { name: 'Show the answers' }).click();
+  await expect(teacher.locator('.answer-key dt').first()).toContainText('The answer: C. Only ');
+  for (const page of [projector, student]) await expect(page.locator('.teacher-answers')).toHaveCount(0);
   await teacher.getByRole('button', { name: 'Discuss' }).click();
   await expect(student.getByText('Convince your neighbour.')).toBeVisible();
   await student.getByRole('button', { name: /Only / }).last().click();
@@ -112,6 +118,8 @@ test('in election-restriction, a student closes their tab and another answers, w
 
   await chooseFromLessonMenu(teacher, 'Run this step again');
   await expect(projector.getByText('This lesson needs 3 tabs. 1 more tab must join.')).toBeVisible();
+  // The old run may contradict the text while a replay is pending.
+  await expect(getSimulatedLabel(projector)).toBeVisible(stepTimeout);
   await teacher.getByRole('button', { name: 'Add 1 spare node' }).click();
   await expect(getNextButton(teacher)).toHaveText('Resume the lesson');
   await getNextButton(teacher).click();
@@ -182,7 +190,6 @@ test('a volunteer returns to answer, and every page follows Back and the teacher
   const roomUrl = `${server.url}/?room=${await host.code()}`;
   const { page: projector } = await openTab(context, `${roomUrl}&watch=1`);
   const figure = projector.locator('.figure');
-  const getSimulatedLabel = (page: Page) => page.getByText(/^Simulated( in a new run)?$/);
   await pickLesson(teacher, electionRestriction);
   await advanceTo(teacher, 1);
   const { run, voters } = await host.status();
@@ -196,6 +203,7 @@ test('a volunteer returns to answer, and every page follows Back and the teacher
   await volunteer.goto(volunteerUrl);
   await volunteer.getByRole('button', { name: /Only / }).last().click();
   await expect(projector.getByText('1 of 2 answered')).toBeVisible();
+  await teacher.getByRole('button', { name: 'Show the answers' }).click();
 
   await teacher.keyboard.press('ArrowLeft');
   for (const page of [projector, volunteer]) {
@@ -207,6 +215,7 @@ test('a volunteer returns to answer, and every page follows Back and the teacher
   await expect(getSimulatedLabel(projector)).toBeHidden();
   await teacher.keyboard.press('ArrowRight');
   await expect(projector.getByText('1 of 2 answered')).toBeVisible();
+  await expect(teacher.locator('.answer-key')).toHaveCount(0);
   await expect(figure).toContainText('RequestVote');
 
   await advanceTo(teacher, 5);

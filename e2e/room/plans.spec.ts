@@ -38,6 +38,12 @@ test('a teacher edits a saved plan, rehearses it, and teaches its lesson, poll a
   await expect(teacher.getByText('1 step reworded')).toBeVisible();
   const headline = { name: /^Vote for \w+ ?!$/ };
 
+  const opened = context.waitForEvent('page');
+  await teacher.getByRole('link', { name: 'Teacher’s sheet: Leader election' }).click();
+  const sheet = await opened;
+  await expect(sheet.getByRole('heading', { name: /Vote for \w+/ })).toBeVisible(stepTimeout);
+  await sheet.close();
+
   const alone = await context.newPage();
   await alone.goto(`${server.url}/playground/`);
   await alone.getByRole('link', { name: '1 step reworded' }).click();

@@ -75,6 +75,15 @@ test('a laptop has a step’s headline, text and button together, and four targe
   expect(tops[3]).toBe(tops[2]);
 });
 
+test('a lesson’s sheet has its aim, length, answers and takeaway', async ({ page }) => {
+  const { summary, takeaway } = requireLesson('election-restriction').lesson.text.value;
+  await page.goto(`${file}?sheet=election-restriction`);
+  for (const text of [summary, takeaway, /Allow about \d+ minutes/])
+    await expect(page.getByRole('main')).toContainText(text);
+  await expect(page.locator('.answer-key dt').first()).toHaveText('The answer: C. Only Jun');
+  await expect(page.locator('.answer-key dd')).toHaveCount(4);
+});
+
 test('a lesson stays usable if its figure throws @full', async ({ page }) => {
   // Every arrow's layout calls this function.
   await page.addInitScript(() => Reflect.deleteProperty(Math, 'hypot'));

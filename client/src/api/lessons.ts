@@ -32,8 +32,8 @@ export type Scene<Name = string, StepFacts = Facts> = {
 
 /**
  * A teacher's replacements for a lesson's text, in which `{name}` stands for a fact. The keys are `STEP.headline`,
- * `STEP.body`, `STEP.question`, `STEP.CHOICE.label` and `STEP.CHOICE.reply`. A suffix such as `.ko` limits a text to
- * one language.
+ * `STEP.body`, `STEP.question`, `STEP.CHOICE.label`, `STEP.CHOICE.reply` and `explore.takeaway`. A suffix such as
+ * `.ko` limits a text to one language.
  */
 export type LessonWording = { readonly [key: string]: string };
 

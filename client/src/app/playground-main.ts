@@ -3,6 +3,7 @@ import { listProtocolNames } from '@quorate/protocols/manifest';
 import { quorateVersion } from '@quorate/runtime/util';
 import type { ComponentChildren } from 'preact';
 import { h } from 'preact';
+import { LessonSession } from '../activities/lesson/lesson-session.js';
 import { readPlaygroundScript } from '../browser/drafts.js';
 import { startRunAndShowCluster } from '../classroom/lobby/StartPanel.js';
 import { requireControl } from '../cluster/cluster.js';
@@ -125,6 +126,15 @@ async function showSummary(route: Route<'summary'>): Promise<void> {
 }
 
 async function showSheet(route: Route<'sheet'>): Promise<void> {
+  const entry = findLesson(route.sheet);
+  if (entry !== undefined) {
+    const session = new LessonSession(entry);
+    const [{ LessonSheet }] = await Promise.all([
+      import('./summary/LessonSheet.js'),
+      session.follow(Number.POSITIVE_INFINITY, false),
+    ]);
+    return mountWithFonts(h(LessonSheet, { session, plan: route.plan }));
+  }
   const lab = findLab(route.sheet);
   if (lab === undefined) return showContents(route, route.sheet);
   const { TeacherSheet } = await import('./summary/TeacherSheet.js');

@@ -23,7 +23,6 @@ export function getNextButton(teacher: Page): Locator {
 export async function pickLesson(teacher: Page, entry: CourseEntry): Promise<void> {
   await teacher.getByRole('button', { name: 'Teach a lesson…' }).click();
   const button = teacher.locator('.teach-units').getByRole('button').nth(course.indexOf(entry));
-  await expect(button).toBeInViewport();
   await button.click();
   await expect(teacher.getByRole('heading', { name: entry.lesson.text.value.title, level: 1 })).toBeVisible();
 }

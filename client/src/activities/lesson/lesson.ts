@@ -166,6 +166,11 @@ export type AssignmentLink = {
   getTitle(): string;
 };
 
+/** Estimates a lesson's minutes in class: one per step, two more per poll and its discussion, and one more to experiment. */
+export function estimateClassMinutes({ steps }: Lesson): number {
+  return Object.values(steps).reduce((minutes, { answer }) => minutes + (answer === undefined ? 1 : 3), 1);
+}
+
 /** A lesson and its place in the course. */
 export type CourseEntry = {
   readonly id: string;

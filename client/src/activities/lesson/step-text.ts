@@ -6,7 +6,7 @@ import { exampleValues } from '../../ui/text/example-values.js';
 import { appendKoreanParticle, particlePairs } from '../../ui/text/josa.js';
 import { language } from '../../ui/text/language.js';
 import { markUpNodeName, markUpUserText, parseSentenceMarkup, stripMarkup } from '../../ui/text/sentence.js';
-import type { Facts, Lesson, Scene, StepText } from './lesson.js';
+import { experimentStep, type Facts, type Lesson, type Scene, type StepText } from './lesson.js';
 import { playerText } from './text.js';
 
 /** Returns the display name of a node, or undefined if the string is not a node's id. */
@@ -26,6 +26,17 @@ export function getStepText(
     const reworded = findReworded(wording, key);
     return reworded === undefined ? fillTemplate(template, shown) : fillTemplate(reworded, shown, redact);
   });
+}
+
+/** The key of a lesson's takeaway in a `LessonWording`. */
+export const takeawayKey = `${experimentStep}.takeaway`;
+
+/** Returns a lesson's takeaway in the current language, or in the teacher's `wording`. */
+export function getTakeaway(lesson: Lesson, wording: LessonWording | undefined): string {
+  const reworded = findReworded(wording, takeawayKey);
+  return markUpExampleValues(
+    reworded === undefined ? lesson.text.value.takeaway : fillTemplate(reworded, {}, redact),
+  );
 }
 
 /** Prepares facts for display: node ids become names, and all other strings are marked up as commands. */

@@ -14,5 +14,8 @@ export const teacherSheet: typeof sheetText.value = {
   rules: '잘못 결정한 학생에게는 어긴 규칙을 보여 줍니다.',
   mistake: '흔한 실수:',
   discuss: '토론:',
+  aim: '학습 목표:',
+  lessonBasis: '설문과 토론, 실험을 포함한 시간입니다. 수업에서는 노드에 학생들의 이름이 붙습니다.',
+  rehearseLesson: '혼자 레슨 연습하기',
   rehearse: '혼자 리허설하기',
 };

@@ -17,5 +17,9 @@ export const sheetText = defineText('teacherSheet', {
   rules: 'A wrong decision is answered with the rule that it breaks:',
   mistake: 'Watch for:',
   discuss: 'Discuss:',
+  aim: 'Aim:',
+  lessonBasis:
+    'That includes the polls, a discussion and the experiment. In class, the nodes have your students’ names.',
+  rehearseLesson: 'Rehearse the lesson alone',
   rehearse: 'Rehearse the lab alone',
 });

@@ -1,26 +1,24 @@
 import { estimateMinutes } from '../../activities/lab/lab.js';
+import { estimateClassMinutes } from '../../activities/lesson/lesson.js';
 import type { GroupActivity } from '../../api/types.js';
-import { formatRoute } from '../../ui/platform/routes.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { isStudyGroup } from '../../workbench/stores/room.js';
+import { getCurriculum } from '../curriculum.js';
 import { findAssignedLab } from './activity.js';
+import { SheetLink } from './SheetLink.js';
 import { groupsText } from './text.js';
 import './groups.css';
 
-/** Shows how long a lab takes, and links to its answer key. The host of a study group is a player, and gets no link. */
+/** Shows how long a lab or a lesson takes, and links to its sheet. The host of a study group is a player, and gets no link. */
 export function LabHint({ activity }: { readonly activity: GroupActivity }) {
   const { room, navigation } = useStores();
-  const text = groupsText.value;
   const lab = findAssignedLab(activity);
-  if (activity.kind !== 'lab' || lab === undefined || navigation.isProjector) return null;
+  const lesson = activity.kind === 'lesson' ? getCurriculum().findLesson(activity.id)?.lesson : undefined;
+  const minutes = lab === undefined ? lesson && estimateClassMinutes(lesson) : estimateMinutes(lab.rounds);
+  if (!('id' in activity) || minutes === undefined || navigation.isProjector) return null;
   return (
     <p class="hint lab-hint">
-      {text.duration(estimateMinutes(lab.rounds))}{' '}
-      {!isStudyGroup(room) && (
-        <a href={formatRoute('sheet', { sheet: activity.id })} target="_blank" rel="noopener">
-          {text.sheet} ↗
-        </a>
-      )}
+      {groupsText.value.duration(minutes)} {!isStudyGroup(room) && <SheetLink id={activity.id} />}
     </p>
   );
 }

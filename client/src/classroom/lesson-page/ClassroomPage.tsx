@@ -33,6 +33,7 @@ import { GroupLesson } from './GroupLesson.js';
 import { LessonCluster } from './LessonCluster.js';
 import { InviteBack, LessonNotices, TaskPrompt } from './LessonNotices.js';
 import { LessonPoll, LessonPollResult, PollProgress } from './LessonPoll.js';
+import { TeacherAnswers } from './TeacherAnswers.js';
 import { useClassExperiment } from './use-simulations.js';
 import './classroom.css';
 import '../../activities/lesson/views/step.css';
@@ -139,6 +140,9 @@ function TabLesson({ lesson }: Props) {
         <StepQuestion isDense text={getText(scene)} chosen={undefined} onChoose={null} />
       )}
       <LessonPoll lesson={shown} />
+      {isTeacher(room) && scene !== undefined && !isOutdated && (
+        <TeacherAnswers key={`${entry.id} ${scene.step}`} lesson={entry.lesson} scene={scene} />
+      )}
       {experiment !== null && (
         <ExperimentView {...{ experiment, controls }}>{!isUpright && trials}</ExperimentView>
       )}

@@ -2,9 +2,13 @@ import { useEffect } from 'preact/hooks';
 import type { StepText } from '../../activities/lesson/lesson.js';
 import { getChoiceLetter } from '../../activities/lesson/step-text.js';
 import { waitText } from '../../activities/lesson/text.js';
-import { PredictionFeedback, StepQuestion, useStepText } from '../../activities/lesson/views/StepView.js';
+import {
+  ColouredSentence,
+  PredictionFeedback,
+  StepQuestion,
+  useStepText,
+} from '../../activities/lesson/views/StepView.js';
 import type { PollInfo } from '../../api/types.js';
-import { Sentence } from '../../ui/Sentence.js';
 import { ActionButton } from '../../workbench/actions/action.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { canManageRoom, getRoomInfo } from '../../workbench/stores/room.js';
@@ -106,7 +110,7 @@ function Distribution(props: { readonly poll: PollInfo; readonly text: StepText 
   return (
     <section class="distribution">
       <h2>
-        <Sentence text={question} />
+        <ColouredSentence text={question} />
       </h2>
       <ol>
         {Object.values(choices).map(({ label }, i) => (
@@ -123,7 +127,7 @@ function Distribution(props: { readonly poll: PollInfo; readonly text: StepText 
               <kbd>{getChoiceLetter(i)}</kbd>
             )}
             <span>
-              <Sentence text={label} />
+              <ColouredSentence text={label} />
             </span>
             <span class="answer-count">
               {first !== null && `${first[i] ?? 0} → `}

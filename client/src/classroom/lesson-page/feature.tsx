@@ -1,11 +1,13 @@
 import { useEffect } from 'preact/hooks';
 import { chooseByKey } from '../../activities/lesson/actions.js';
+import { type CourseEntry, estimateClassMinutes } from '../../activities/lesson/lesson.js';
 import { ActionButton, isActionAvailable } from '../../workbench/actions/action.js';
 import { toggleProjector, toggleRoomCode } from '../../workbench/actions/page-actions.js';
 import type { Feature } from '../../workbench/feature.js';
 import { useCluster, useStores } from '../../workbench/stores/index.js';
 import { getRoomInfo, getRoomLesson } from '../../workbench/stores/room.js';
 import { listUnits } from '../curriculum.js';
+import { SheetLink } from '../groups/SheetLink.js';
 import {
   chooseLesson,
   createBackAction,
@@ -58,7 +60,6 @@ function ResumeTeaching() {
 
 /** The dialog in which the teacher picks a lesson. */
 function LessonList() {
-  const cluster = useCluster();
   const text = classroomText.value;
   return (
     <div class="teach-list">
@@ -71,24 +72,32 @@ function LessonList() {
         {listUnits().map((unit) => (
           <section key={unit.title}>
             <h3>{unit.title}</h3>
-            {unit.lessons.map((entry) => {
-              const { title, summary } = entry.lesson.text.value;
-              return (
-                <ActionButton
-                  key={entry.id}
-                  action={{ ...createStartAction(entry, () => title), title: () => summary }}
-                >
-                  <span>{title}</span>{' '}
-                  {countMissingTabs(cluster, entry.lesson) > 0 && (
-                    <small>{text.tabCount(entry.lesson.nodeCount)}</small>
-                  )}{' '}
-                  <small class="teach-summary">{summary}</small>
-                </ActionButton>
-              );
-            })}
+            {unit.lessons.map((entry) => (
+              <LessonCard key={entry.id} entry={entry} />
+            ))}
           </section>
         ))}
       </div>
+    </div>
+  );
+}
+
+/** A lesson's title, aim and length, none of which answers its questions. */
+function LessonCard({ entry }: { readonly entry: CourseEntry }) {
+  const text = classroomText.value;
+  const { id, lesson } = entry;
+  const { title, summary } = lesson.text.value;
+  const lacksTabs = countMissingTabs(useCluster(), lesson) > 0;
+  return (
+    <div class="teach-card">
+      <ActionButton action={createStartAction(entry, () => title)}>
+        <span>{title}</span> <small>{summary}</small>{' '}
+        <small>
+          {text.minutes(estimateClassMinutes(lesson))}
+          {lacksTabs && ` · ${text.tabCount(lesson.nodeCount)}`}
+        </small>
+      </ActionButton>
+      <SheetLink id={id} title={title} />
     </div>
   );
 }

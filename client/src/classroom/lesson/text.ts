@@ -6,7 +6,11 @@ export const classroomText = defineText('classroom', {
   cardTitle: 'Guided lessons',
   cardIntro: 'Each takes a few minutes on these tabs. You press Next, and the class predicts what happens.',
   listTitle: 'Teach a lesson',
-  listIntro: 'The lesson runs on the tabs in this room, and appears on every screen.',
+  listIntro:
+    'The lesson runs on the tabs in this room, and appears on every screen. Its sheet has the answers.',
+  minutes: (count: number) => `${count} min`,
+  showAnswers: 'Show the answers on this screen',
+  hideAnswers: 'Hide the answers',
   tabCount: (count: number) => `needs ${formatCount(count, 'tab')}`,
   settingUp: 'Setting up the cluster…',
   start: 'Start the lesson',

@@ -2,6 +2,7 @@ import { ActionButton, isActionAvailable } from '../../workbench/actions/action.
 import type { Feature } from '../../workbench/feature.js';
 import { type Stores, useStores } from '../../workbench/stores/index.js';
 import { getAssignment, getRoomInfo } from '../../workbench/stores/room.js';
+import { SheetLink } from '../groups/SheetLink.js';
 import {
   createItemAction,
   createNextItemAction,
@@ -60,11 +61,14 @@ function PlanDialog() {
       <PlanPanel
         hint={describeUnfinishedActivity(stores) ?? text.teachHint}
         renderItem={(item, i) => (
-          <ActionButton
-            action={{ ...createItemAction(item, i), kind: () => (i === position + 1 ? 'main' : 'plain') }}
-          >
-            <ItemLabel item={item} index={i} />
-          </ActionButton>
+          <div class="plan-row">
+            <ActionButton
+              action={{ ...createItemAction(item, i), kind: () => (i === position + 1 ? 'main' : 'plain') }}
+            >
+              <ItemLabel item={item} index={i} />
+            </ActionButton>
+            {item.kind !== 'poll' && <SheetLink id={item.id} title={getItemTitle(item)} plan={i + 1} />}
+          </div>
         )}
       />
     </div>

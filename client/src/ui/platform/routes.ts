@@ -102,8 +102,8 @@ const routes = {
   }),
   /** `summary` is a unit's name, or `comparison`. */
   summary: define('playground/', { summary: text }),
-  /** The teacher's sheet for the lab with this id. */
-  sheet: define('playground/', { sheet: text }),
+  /** The teacher's sheet for the lab or the lesson with this id. */
+  sheet: define('playground/', { sheet: text, plan: optionalCount }),
   /** A link from before version 1.0. */
   unsupported: define('playground/', {}, 'exercise', 'free', 'node', 'recorded', 'answers'),
   /** The simulator prints links with `seed`, and defines their other parameters in `parseSeedQuery`. */

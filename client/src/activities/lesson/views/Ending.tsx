@@ -3,10 +3,10 @@ import { formatRoute } from '../../../ui/platform/routes.js';
 import { scrollIntoView } from '../../../ui/platform/scroll-into-view.js';
 import { useCluster } from '../../../workbench/stores/index.js';
 import type { Lesson } from '../lesson.js';
-import { markUpExampleValues } from '../step-text.js';
+import { getTakeaway } from '../step-text.js';
 import { playerText } from '../text.js';
 import { useIsUpright } from './LessonLayout.js';
-import { ColouredSentence } from './StepView.js';
+import { ColouredSentence, useWording } from './StepView.js';
 import './step.css';
 
 /** Maximum number of nodes in the playground that a lesson links to. More would be too small to click on a phone. */
@@ -15,6 +15,7 @@ const maxPlaygroundNodes = 8;
 /** Shows the sentence to remember. It is folded until `isOpen`, because it gives away the experiment's outcome. */
 export function Takeaway({ lesson, isOpen }: { readonly lesson: Lesson; readonly isOpen: boolean }) {
   const ref = useRef<HTMLDetailsElement>(null);
+  const wording = useWording();
   const isUpright = useIsUpright();
   useLayoutEffect(() => {
     // On a phone, the layout scrolls the page.
@@ -24,7 +25,7 @@ export function Takeaway({ lesson, isOpen }: { readonly lesson: Lesson; readonly
     <details ref={ref} class="takeaway" open={isOpen}>
       <summary>{playerText.value.takeaway}</summary>
       <p>
-        <ColouredSentence text={markUpExampleValues(lesson.text.value.takeaway)} />
+        <ColouredSentence text={getTakeaway(lesson, wording)} />
       </p>
     </details>
   );

@@ -61,7 +61,7 @@ export function LessonLayout({ step, isPlaying = false, heading, scene, children
       scrollBy({ top: hidden, behavior });
   };
   return (
-    <main class="lesson" ref={main} onClickCapture={revealButtons}>
+    <main class="lesson" data-lesson ref={main} onClickCapture={revealButtons}>
       {heading}
       {scene}
       <div class="step-scroller" tabindex={0}>

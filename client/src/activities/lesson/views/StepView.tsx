@@ -1,5 +1,6 @@
 import { getOwn } from '@quorate/protocols/core';
 import { useContext } from 'preact/hooks';
+import type { LessonWording } from '../../../api/types.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { colourValue } from '../../../workbench/colour-value.js';
 import { useStores } from '../../../workbench/stores/index.js';
@@ -10,13 +11,19 @@ import { getChoiceLetter, getRoomWording, getStepText, RehearsedWording } from '
 import { playerText } from '../text.js';
 import './step.css';
 
+/** Returns the teacher's wording of the displayed lesson, if any. */
+export function useWording(): LessonWording | undefined {
+  const { room } = useStores();
+  return useContext(RehearsedWording) ?? getRoomWording(getRoomInfo(room));
+}
+
 /** Returns a function that gives the text of a lesson's scene, with the names of this page's nodes. */
 export function useStepText(lesson: Lesson): (scene: Scene) => StepText {
   const { roster, room } = useStores();
   // A lesson that has moved to a simulation still shows the result of a question about the room's tabs.
   const findName = (id: string) =>
     roster.tab(id) ? roster.nameOf(id) : getTabs(room).find((tab) => tab.id === id)?.name;
-  const wording = useContext(RehearsedWording) ?? getRoomWording(getRoomInfo(room));
+  const wording = useWording();
   return (scene) => getStepText(lesson, scene, findName, wording);
 }
 

@@ -11,6 +11,7 @@ const maxLengths = {
   headline: 120,
   question: 120,
   body: 600,
+  takeaway: 200,
   label: 80,
   reply: maxReplyLength,
   poll: 400,

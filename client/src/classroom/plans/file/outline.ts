@@ -1,5 +1,5 @@
 import { distance } from 'fastest-levenshtein';
-import { toWording } from '../../../activities/lesson/step-text.js';
+import { takeawayKey, toWording } from '../../../activities/lesson/step-text.js';
 import { language, readInEachLanguage } from '../../../ui/text/language.js';
 import { getCurriculum } from '../../curriculum.js';
 import { groupsText } from '../../groups/text.js';
@@ -97,7 +97,7 @@ function getCatalogue() {
     id,
     isLab: false,
     title: lesson.text.value.title,
-    wording: { ...toWording(lesson.text.value.steps), takeaway: lesson.text.value.takeaway },
+    wording: { ...toWording(lesson.text.value.steps), [takeawayKey]: lesson.text.value.takeaway },
   }));
   const labEntries = Object.entries(getCurriculum().labs).map(([id, lab]) => ({
     id,

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { findReworded, toWording } from '../../../activities/lesson/step-text.js';
+import { findReworded, takeawayKey, toWording } from '../../../activities/lesson/step-text.js';
 import { course, curriculum } from '../../../course/curriculum.js';
 import { language, languageCodes, setLanguage } from '../../../ui/text/language.js';
 import { setCurriculum } from '../../curriculum.js';
@@ -227,7 +227,7 @@ describe.each(languageCodes)('a plan saved in "%s"', (code) => {
   test('keeps an edit to every string of every lesson', async () => {
     await setLanguage(code);
     const items = course.map(({ id, lesson }): PlanItem => {
-      const strings = Object.entries(toWording(lesson.text.value.steps));
+      const strings = Object.entries({ ...toWording(lesson.text.value.steps), [takeawayKey]: 'Remember.' });
       return {
         kind: 'lesson',
         id,

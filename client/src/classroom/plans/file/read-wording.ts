@@ -1,5 +1,6 @@
 import * as v from 'valibot';
-import type { Lesson } from '../../../activities/lesson/lesson.js';
+import { experimentStep, type Lesson } from '../../../activities/lesson/lesson.js';
+import { takeawayKey } from '../../../activities/lesson/step-text.js';
 import type { LessonWording } from '../../../api/types.js';
 import { WordingSchema } from '../../../room/index.js';
 import { checkNotes, checkText, normalizeName, type TextKind } from './check-text.js';
@@ -31,8 +32,8 @@ export function readWording(
 ): LessonWording {
   const text = planFileText.value;
   const steps = Object.entries(lesson.steps);
-  // A lesson's own file ends with its takeaway, which is not part of a step.
-  const shown = content.filter((block) => !builtIn.some((each) => each.wording['takeaway'] === block.text));
+  // The built-in takeaway may remain below any step, if the teacher has deleted the later ones.
+  const shown = content.filter((block) => !builtIn.some((each) => each.wording[takeawayKey] === block.text));
   const { intro, sections } = splitSections(shown, ({ level }) => level === 3);
   const wording: Record<string, string> = {};
   checkNotes(intro, report);
@@ -47,9 +48,15 @@ export function readWording(
       continue;
     }
     const facts = Object.keys(lesson.facts[step] ?? {});
+    const takeaway = step === experimentStep ? blocks.findLast(({ kind }) => kind === 'quote') : undefined;
     const parts: readonly Part[] = [
       { kind: 'headline', block: { ...heading, text: heading.text.slice(prefix.length) } },
-      ...readBody(blocks, facts, report),
+      ...readBody(
+        blocks.filter((block) => block !== takeaway),
+        facts,
+        report,
+      ),
+      ...(takeaway === undefined ? [] : [{ kind: 'takeaway', block: takeaway } as const]),
       ...readQuestion(
         blocks,
         Object.keys(lesson.text.value.steps[step]?.choices ?? {}),
@@ -60,7 +67,7 @@ export function readWording(
     for (const { kind, block, choice } of parts) {
       const key = choice === undefined ? `${step}.${kind}` : `${step}.${choice}.${kind}`;
       const isBuiltIn = block.text === '' || builtIn.some((each) => each.wording[key] === block.text);
-      if (isBuiltIn || !checkText(block, kind, report, facts)) continue;
+      if (isBuiltIn || !checkText(block, kind, report, kind === 'takeaway' ? [] : facts)) continue;
       const stored = isTranslated ? `${key}.${language}` : key;
       if (stored in wording) report(block.line, text.repeated);
       else if (v.is(WordingSchema, { ...wording, [stored]: block.text })) wording[stored] = block.text;

@@ -9,7 +9,7 @@ export const planFileText = defineText('planFile', {
 Each ### heading is the sentence that the projector shows at a step. Edit it and the text below it.
 Text that you delete or leave unchanged appears as usual, in each student's language.
 All students see your new text. To translate it, repeat the step with a Korean heading, such as “### 장면 3: …”.
-A name in braces is filled in from the run. [x] marks the right answer. Emphasis and comments like this one are not shown.
+A name in braces is filled in from the run. [x] marks the right answer, and > the sentence to remember. Emphasis and comments like this one are not shown.
 Students see a poll's paragraph above its choices at once, and a choice's indented reply when you reveal the answer.`,
   groupLab: 'Group lab',
   tooLarge: (kib: number, lines: number) =>

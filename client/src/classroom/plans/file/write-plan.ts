@@ -1,5 +1,5 @@
-import type { CourseEntry, Lesson } from '../../../activities/lesson/lesson.js';
-import { mapStepText } from '../../../activities/lesson/step-text.js';
+import { type CourseEntry, experimentStep, type Lesson } from '../../../activities/lesson/lesson.js';
+import { mapStepText, takeawayKey } from '../../../activities/lesson/step-text.js';
 import type { LessonWording } from '../../../api/types.js';
 import { getCurriculum } from '../../curriculum.js';
 import { groupsText } from '../../groups/text.js';
@@ -53,6 +53,8 @@ function writeSteps(lesson: Lesson, wording: LessonWording): readonly (readonly 
   return Object.entries(lesson.text.value.steps).map(([step, template], i) => {
     const text = mapStepText(step, template, (key, builtIn) => escapeMarkdown(wording[key] ?? builtIn));
     const blocks = [`### ${groupsText.value.step(i + 1)}: ${text.headline}`, text.body];
+    if (step === experimentStep)
+      blocks.push(`> ${escapeMarkdown(wording[takeawayKey] ?? lesson.text.value.takeaway)}`);
     const choices = Object.entries(text.choices ?? {}).map(([id, { label, reply }]) =>
       writeChoice(label, id === lesson.steps[step]?.answer, reply),
     );
