@@ -2,13 +2,9 @@ import { useEffect } from 'preact/hooks';
 import type { StepText } from '../../activities/lesson/lesson.js';
 import { getChoiceLetter } from '../../activities/lesson/step-text.js';
 import { waitText } from '../../activities/lesson/text.js';
-import {
-  ColouredSentence,
-  PredictionFeedback,
-  StepQuestion,
-  useStepText,
-} from '../../activities/lesson/views/StepView.js';
+import { PredictionFeedback, StepQuestion, useStepText } from '../../activities/lesson/views/StepView.js';
 import type { PollInfo } from '../../api/types.js';
+import { Sentence } from '../../ui/Sentence.js';
 import { ActionButton } from '../../workbench/actions/action.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { canManageRoom, getRoomInfo } from '../../workbench/stores/room.js';
@@ -110,7 +106,7 @@ function Distribution(props: { readonly poll: PollInfo; readonly text: StepText 
   return (
     <section class="distribution">
       <h2>
-        <ColouredSentence text={question} />
+        <Sentence text={question} />
       </h2>
       <ol>
         {Object.values(choices).map(({ label }, i) => (
@@ -127,7 +123,7 @@ function Distribution(props: { readonly poll: PollInfo; readonly text: StepText 
               <kbd>{getChoiceLetter(i)}</kbd>
             )}
             <span>
-              <ColouredSentence text={label} />
+              <Sentence text={label} />
             </span>
             <span class="answer-count">
               {first !== null && `${first[i] ?? 0} → `}

@@ -92,20 +92,25 @@ function Setting({ label, value }: { readonly label: string; readonly value: str
   );
 }
 
-/** Maximum total width of the labels that share a row, in the units of a figure. */
-const maxRowWidth = 160;
+/** The width that a row's labels have beside the Run button, in the units of a figure. On two lines, they have twice that. */
+const rowWidth = 160;
+
+/** Returns a number of columns that fills every row, so that four labels are one row or two pairs. */
+function countColumns(labels: readonly string[]): number {
+  const count = labels.length;
+  const width = count * Math.max(...labels.map((label) => estimateWidth(stripMarkup(label))));
+  if (width > rowWidth && count % 2 === 0) return 2;
+  return width > 2 * rowWidth ? 1 : count;
+}
 
 type Target = { readonly label: string; readonly value: ExperimentValue; readonly isPressed: boolean };
 
-/** Shows buttons in full rows, so that four are one row or two pairs. */
 function Targets(props: ControlProps & { readonly targets: readonly Target[] }) {
   const { label, targets, disabledReason, controls } = props;
-  const count = targets.length;
-  const width = count * Math.max(...targets.map((target) => estimateWidth(stripMarkup(target.label))));
   return (
     <fieldset
       class="experiment-targets"
-      style={{ '--columns': count % 2 === 0 && width > maxRowWidth ? 2 : count }}
+      style={{ '--columns': countColumns(targets.map((each) => each.label)) }}
     >
       <legend>{stripMarkup(label)}</legend>
       {targets.map((target, i) => (
