@@ -10,7 +10,7 @@ export const broadcast: typeof english = {
     explanation: `${source} 노드는 ${id} 브로드캐스트를 전달했지만 ${node} 노드는 전달하지 않았습니다.`,
   }),
   ignored: (node) =>
-    `${node} 노드가 받기는 했습니다. 이미 본 값이거나 자신이 시작한 브로드캐스트여도, 처음 보는 id라면 \`node.output\`을 호출하세요.`,
+    `메시지는 ${node} 노드에 도착했습니다. 이미 본 값이거나 자신이 시작한 브로드캐스트여도, 처음 보는 id라면 \`node.output\`을 호출하세요.`,
   conflict: (id, first, firstValue, second, secondValue) => ({
     title: '값 불일치',
     explanation: `${id} 브로드캐스트의 값이 ${first}에서는 ${firstValue}, ${second}에서는 ${secondValue}입니다.`,
@@ -25,6 +25,6 @@ export const broadcast: typeof english = {
   }),
   duplicateAfterRestart: (node, id) => ({
     title: '중복 전달',
-    explanation: `${node} 노드가 이미 전달한 ${id} 브로드캐스트를 재시작 후에 또 전달했습니다. 전달한 id는 \`node.durable\`에 보관하세요. 값은 빈 문자열일 수 있으므로 id가 있는지를 확인해야 합니다.`,
+    explanation: `${node} 노드가 이미 전달한 ${id} 브로드캐스트를 재시작 후에 또 전달했습니다. 전달한 id는 \`node.durable\`에 보관하세요. 값이 빈 문자열일 수도 있으므로, 이미 전달했는지는 값이 아니라 id로 확인하세요.`,
   }),
 };

@@ -4,11 +4,11 @@ export const raft: RaftText = {
   title: 'Raft',
   summary: 'Raft 논문의 Figure 2를 따라 선형화 가능한(linearizable) 키-값 저장소를 복제합니다.',
   statement: [
-    '선거와 `leader` 출력은 리더 선출 과제와 같고, 타이머도 `election`과 `heartbeat`만 씁니다. 선거 타임아웃은 매번 150~300 ms에서 무작위로 고릅니다. 50 ms마다 보내는 `AppendEntries`가 하트비트를 겸하고, 로그가 자신보다 뒤처지지 않은 후보에게만 투표합니다. 팔로워는 표를 줄 때와 현재 리더의 `AppendEntries`를 받을 때(거절하더라도)만 선거 타이머를 다시 설정합니다. 리더나 후보에서 물러날 때가 아니라면 임기가 올라갔다는 이유만으로 다시 설정하면 안 됩니다. 로그 인덱스는 1부터 시작하며 인덱스 0의 임기는 0입니다.',
+    '선거와 `leader` 출력은 리더 선출 과제와 같고, 타이머도 `election`과 `heartbeat`만 씁니다. 선거 타임아웃은 매번 150~300 ms에서 무작위로 고릅니다. 50 ms마다 보내는 `AppendEntries`가 하트비트를 겸하고, 로그가 자신보다 뒤처지지 않은 후보에게만 투표합니다. 팔로워가 선거 타이머를 다시 설정하는 때는 두 가지뿐입니다. 표를 줄 때와 현재 리더의 `AppendEntries`를 받을 때이며, 그 `AppendEntries`를 거절하더라도 다시 설정합니다. 임기가 올라갔다는 이유만으로는 다시 설정하면 안 됩니다. 다만 리더나 후보가 팔로워로 물러날 때는 예외입니다. 로그 인덱스는 1부터 시작하며 인덱스 0의 임기는 0입니다.',
     '`AppendEntries`에는 지난 임기의 것이라도 받은 핸들러 안에서 바로 답하세요. `matchIndex`는 성공하면 `prevLogIndex + entries.length`, 실패하면 0입니다. 엔트리는 리더의 것과 충돌할 때만 지웁니다.',
     '리더는 클라이언트의 요청을 `id`까지 통째로 엔트리의 `command`에 넣습니다. `command`가 `null`인 no-op을 추가해도 되며, 어느 노드든 no-op을 처리할 수 있어야 합니다. 모든 노드는 엔트리를 적용할 때마다 인덱스 순서대로 `committed`를 출력합니다. 재시작한 뒤에는 인덱스 1부터 다시 출력해도 됩니다.',
-    '`put`은 적용한 뒤에 `{ ok: true }`로, `get`은 `{ ok: true, value }`로 응답하세요. 없는 키의 값은 `null`입니다. 키는 문자열, 값은 문자열이나 숫자이며 `""`와 `0`도 쓰입니다. 저장소는 일반 객체로 만들어도 됩니다. 메시지가 지연되고 시계가 건너뛰어도 선형화 가능성을 지킨다면 `get`은 로그를 거치지 않아도 됩니다. 이때는 `get`이 도착한 뒤에 자신을 포함해 절반 이상의 노드에게 리더임을 확인받아야 하며, 리스(lease)로는 부족합니다.',
-    '리더가 아닌 노드는 `{ ok: false }`로 응답합니다. 물러난 리더는 대기 중인 요청에 응답하지 않아도 되고, 나중에 커밋될 수 있더라도 `{ ok: false }`로 응답해도 됩니다. 그 밖의 요청에는 모두 응답해야 하며, 클라이언트는 같은 요청을 재시도하지 않습니다.',
+    '`put`은 적용한 뒤에 `{ ok: true }`로, `get`은 `{ ok: true, value }`로 응답하세요. 없는 키의 값은 `null`입니다. 키는 문자열, 값은 문자열이나 숫자이며 `""`와 `0`도 쓰입니다. 저장소는 일반 객체로 만들어도 됩니다. `get`은 로그를 거치지 않고 처리해도 되지만, 메시지가 지연되거나 시계가 건너뛰어도 선형화 가능성을 지켜야 합니다. 그러려면 `get`이 도착한 뒤에, 자신을 포함한 절반 이상의 노드에게 아직 리더임을 확인받아야 합니다. 리스(lease)로는 부족합니다.',
+    '리더가 아닌 노드는 `{ ok: false }`로 응답합니다. 물러난 리더는 대기 중이던 요청에 응답하지 않아도 되고 `{ ok: false }`로 응답해도 됩니다. 그 요청이 나중에 커밋되더라도 괜찮습니다. 그 밖의 요청에는 모두 응답해야 하며, 클라이언트는 같은 요청을 재시도하지 않습니다.',
     '노드는 2~9개입니다. 과반수가 장애 없이 동작하면 제한 시간 안에 새 요청이 성공하고 실행 중인 노드가 모두 따라잡아야 합니다. 제한 시간은 5초에 로그 엔트리당 0.2초를 더한 값입니다. 테스트에서는 로그 전체가 메시지 하나에 들어갑니다.',
   ],
   hints: [
@@ -29,7 +29,7 @@ export const raft: RaftText = {
     },
     safety: {
       title: '장애 견디기',
-      goal: '메시지 유실, 파티션, 크래시, 리더 교체가 일어나도 커밋된 엔트리를 잃지 않게 하세요(§5.3, §5.4).',
+      goal: '메시지 유실, 파티션, 노드 다운, 리더 교체가 일어나도 커밋된 엔트리를 잃지 않게 하세요(§5.3, §5.4).',
     },
   },
   tests: {
@@ -37,7 +37,7 @@ export const raft: RaftText = {
     'keys-and-values': '특이한 키와 값',
     'log-comparison': '어느 로그가 더 최신인가',
     'log-timers': '로그가 다를 때의 선거 타이머',
-    follower: '일부만 담기거나 지연·충돌하는 AppendEntries',
+    follower: '여러 리더의 AppendEntries를 받는 팔로워',
     retransmission: '새 요청이 없을 때의 재전송',
     'bare-majority': '딱 과반수만 남은 클러스터',
     'lagging-candidate': '로그가 뒤처진 후보',
@@ -60,7 +60,7 @@ export const raft: RaftText = {
   }),
   electionRestriction: (node, candidate, own, other) => ({
     title: '선거 제한(election restriction) 위반',
-    explanation: `로그가 ${own}까지 있어야 할 ${node} 노드가 ${other}까지만 있는 ${candidate}에 투표했습니다. 이러면 커밋된 엔트리가 덮어쓰일 수 있습니다. 로그나 비교 방법 중 하나가 잘못되었습니다. 실제 로그의 끝이 이와 다르다면 충돌 시 뒤의 엔트리까지 모두 지우는지, 지연된 \`AppendEntries\`나 재시작 때문에 엔트리가 지워지지는 않는지 확인하세요. 로그가 맞다면 마지막 임기를 먼저, 그다음 길이를 비교하세요(§5.4.1).`,
+    explanation: `${node} 노드가 로그가 더 뒤처진 ${candidate}에 투표했습니다. ${node}의 로그는 ${own}까지 있어야 하고, ${candidate}의 로그는 ${other}에서 끝납니다. 이러면 커밋된 엔트리가 덮어쓰일 수 있습니다. 로그나 비교 방법 중 하나가 잘못되었습니다. 실제 로그가 이와 다르다면, 충돌한 엔트리를 지울 때 그 뒤의 엔트리도 모두 지우는지, 지연된 \`AppendEntries\`나 재시작 때문에 엔트리가 지워지지는 않는지 확인하세요. 로그가 맞다면 마지막 임기를 먼저, 그다음 길이를 비교하세요(§5.4.1).`,
   }),
   position: (index, term) => `인덱스 ${index}(임기 ${term})`,
   staleLeader: (node, leader, requested, term) => ({
@@ -93,7 +93,7 @@ export const raft: RaftText = {
   }),
   inventedEntry: (node, position) => ({
     title: '잘못된 마지막 로그 엔트리',
-    explanation: `${node} 노드가 로그가 ${position}까지 있다며 표를 요청했지만 그런 엔트리는 없어야 합니다. \`lastLogIndex\`와 \`lastLogTerm\`이 맞는지, 충돌 시 뒤의 엔트리까지 모두 지우는지 확인하세요.`,
+    explanation: `${node} 노드가 자기 로그의 마지막 엔트리가 ${position}에 있다고 알리며 표를 요청했지만 그런 엔트리는 없어야 합니다. \`lastLogIndex\`와 \`lastLogTerm\`이 맞는지, 충돌한 엔트리를 지울 때 그 뒤의 엔트리도 모두 지우는지 확인하세요.`,
   }),
   sentUnknownEntry: (node, position) => ({
     title: '없는 로그 엔트리 전송',
@@ -112,8 +112,8 @@ export const raft: RaftText = {
     explanation: `${node} 노드가 필요한 복제본 ${needed}개 중 ${replicas}개만 확인하고 인덱스 ${index}의 엔트리를 커밋했습니다. ${cause}`,
   }),
   minorityCauses: {
-    lateReply: '지난 임기의 응답까지 세어야 과반수가 됩니다. 그런 응답은 무시하세요.',
-    notReset: '지난 임기에 기록한 값까지 세어야 과반수가 됩니다. 당선될 때마다 `matchIndex`를 초기화하세요.',
+    lateReply: '지난 임기의 응답까지 센 것으로 보입니다. 그런 응답은 무시하세요.',
+    notReset: '지난 임기에 기록한 값까지 센 것으로 보입니다. 당선될 때마다 `matchIndex`를 초기화하세요.',
     stringOrder:
       '`matchIndex`를 정렬한다면 비교 함수를 넘기세요. `sort()`는 문자열로 비교하므로 10이 9보다 앞에 옵니다.',
     half: '이는 정확히 절반이며, 과반수는 절반을 넘어야 합니다. 기준이 맞다면 `matchIndex`에 응답에 담긴 값을 쓰는지 확인하세요.',
@@ -126,7 +126,7 @@ export const raft: RaftText = {
   }),
   applyOrder: (node, index, expected) => ({
     title: '적용 순서 오류',
-    explanation: `${node} 노드가 인덱스 ${expected} 차례에 인덱스 ${index}의 엔트리를 출력했습니다. 읽기와 no-op을 포함해 모든 엔트리를 순서대로 한 번씩 출력하세요.`,
+    explanation: `${node} 노드가 인덱스 ${expected}의 엔트리를 출력할 차례에 인덱스 ${index}의 엔트리를 출력했습니다. 읽기와 no-op을 포함해 모든 엔트리를 순서대로 한 번씩 출력하세요.`,
   }),
   divergence: (index, first, firstEntry, second, secondEntry) => ({
     title: '상태 머신 안전성(State Machine Safety) 위반',
@@ -170,13 +170,13 @@ export const raft: RaftText = {
     falsy: '`0`과 `""`도 값입니다. `||` 대신 `??`를 쓰세요.',
     missing: '`value`를 항상 포함하고, 없는 키에는 `null`을 쓰세요.',
     store:
-      '모든 노드가 커밋된 `put`만 빠짐없이, 키와 값을 바꾸지 않고 저장하는지, 덮어쓸 때까지 보관하는지 확인하세요.',
+      '모든 노드가 커밋된 `put`만을 빠짐없이 저장하는지 확인하세요. 키와 값을 바꾸면 안 되고, 다음 `put`이 덮어쓸 때까지 보관해야 합니다.',
   },
   noProgress: '요청이 완료되지 않음',
   notCommitted: (node) =>
     `장애가 없는데도 리더 ${node} 노드가 새 요청을 \`committed\`로 출력하지 않습니다. 하트비트마다 \`nextIndex\`부터 엔트리를 다시 보내는지, 거절되면 \`nextIndex\`를 줄이는지, 과반수에 자신을 포함하는지, 인덱스를 숫자로 정렬하는지 확인하세요.`,
   notAnswered: (node, type, hasLeftovers) =>
-    `장애가 없는데도 리더 ${node} 노드가 \`${type}\` 요청에 \`{ ok: true }\`로 응답하지 않습니다. 명령을 적용할 때 그 \`id\`로 \`node.reply\`를 호출하세요. 다른 요청이 없어도 완료되어야 합니다.${hasLeftovers ? ' 이번 당선 전에 받고 응답하지 않은 요청도 있습니다. 그 요청이 새 요청을 막고 있지 않은지 확인하세요.' : ''}`,
+    `장애가 없는데도 리더 ${node} 노드가 \`${type}\` 요청에 \`{ ok: true }\`로 응답하지 않습니다. 명령을 적용할 때 그 \`id\`로 \`node.reply\`를 호출하세요. 뒤따르는 요청이 없어도 요청은 완료되어야 합니다.${hasLeftovers ? ' 이번 당선 전에 받고 응답하지 않은 요청도 있습니다. 그 요청이 새 요청을 막고 있지 않은지 확인하세요.' : ''}`,
   notRefused: (node, id) =>
     `${node} 노드가 리더가 아닐 때 받은 ${id} 요청에 응답하지 않았습니다. \`{ ok: false }\`로 응답하세요.`,
   notApplied: (node, applied, committed) => ({
