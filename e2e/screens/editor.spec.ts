@@ -28,7 +28,8 @@ test('a student steps through a failure, fixes it, and reopens its link without 
   await page.getByRole('button', { name: 'Run tests' }).click();
   const failure = getFailurePane(page);
   await expect(failure).toContainText(/Request not answered.*Unanswered at n\d/, { timeout: 60_000 });
-  await expect(page.locator('.cm-cause-line')).toContainText('node.send(request.to');
+  await expect(failure).toContainText(/when n\d receives Ping from n\d\. n\d should have acted/);
+  await expect(page.locator('.cm-cause-line, .cm-call-line')).toHaveCount(0);
   await page.keyboard.press('ArrowLeft');
   await expect(page.getByRole('region', { name: 'Selected event' })).toContainText('ping request');
   await expect(page.locator('.cm-call-line')).toContainText('node.send(request.to');
@@ -47,6 +48,41 @@ test('a student steps through a failure, fixes it, and reopens its link without 
   await expect(getCodeEditor(page)).toContainText("node.reply(message.id, 'pong')");
   await page.getByText(/^Assignment 1 of/).click();
   await expect(page.getByRole('link', { name: '1. Ping' })).toContainText('Passed');
+});
+
+test('a leader’s running election timer selects the first needless election, and marks only its call', async ({
+  page,
+  server,
+}) => {
+  await page.goto(`${server.url}/editor/?assignment=election`);
+  await runCode(
+    page,
+    readExample('election.ts')
+      .replace("node.clearTimer('election');", '')
+      .replace('function startElection(node: Server) {', "$& node.clearTimer('heartbeat');"),
+  );
+  const selected = page.getByRole('region', { name: 'Selected event' });
+  await expect(selected).toContainText('election timer fires', { timeout: 60_000 });
+  await expect(page.locator('.cm-error-line, .cm-call-line, .cm-cause-line')).toHaveText([/RequestVote/]);
+  const rows = page.getByRole('listbox', { name: 'Events' }).getByRole('option');
+  await expect(rows.last()).toHaveAttribute('aria-selected', 'true');
+  await page.getByRole('button', { name: /later events/ }).click();
+  await expect(rows.last()).toHaveAttribute('aria-selected', 'false');
+  await expect(selected).toContainText('election timer fires');
+});
+
+test('the starter’s comments follow the language until the student edits them', async ({ page, server }) => {
+  await page.goto(`${server.url}/editor/`);
+  await page.getByTitle('한국어로 보기').first().click();
+  const code = page.locator('.cm-content');
+  await expect(code).toContainText('Pong으로 답하세요');
+  await code.press('Space');
+  await page.getByTitle('Show in English').first().click();
+  await expect(page.getByRole('button', { name: 'Run tests' })).toBeVisible();
+  await page.reload();
+  await expect(code).toContainText('Pong으로 답하세요');
+  await chooseFromFileMenu(page, 'Reset to the starter code');
+  await expect(code).toContainText('Answer a Ping');
 });
 
 test('a student reads the logs of a failed handler and of a run that passed, and saves with Ctrl+S', async ({

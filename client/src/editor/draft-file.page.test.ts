@@ -17,6 +17,7 @@ beforeEach(() => {
   };
   vi.stubGlobal('localStorage', storage);
   savePreference('quorate.versions.raft/raft', '[]');
+  savePreference('quorate.unedited.raft', 'none');
 });
 afterEach(() => vi.unstubAllGlobals());
 
@@ -27,6 +28,25 @@ it('keeps another tab’s edit as an earlier version when overwriting it', () =>
   second.edit('bc');
   first.reload();
   expect([first.source.value, listVersions()]).toEqual(['bc', ['a']]);
+});
+
+it('translates an untouched starter, but never an edited draft', () => {
+  const draft = open();
+  draft.setStarter('시작 코드');
+  expect(draft.source.value).toBe('시작 코드');
+  draft.edit('시작 코드!');
+  draft.setStarter('starter');
+  expect([draft.source.value, open().source.value]).toEqual(['시작 코드!', '시작 코드!']);
+});
+
+it('translates a starter that was stored unedited in a language that is not loaded', () => {
+  const draft = open();
+  draft.setStarter('시작 코드');
+  draft.edit(draft.source.value);
+  const reopened = open();
+  expect(reopened.source.value).toBe('starter');
+  reopened.edit('mine');
+  expect(listVersions()).toEqual([]);
 });
 
 it('keeps a bounded number of replaced drafts, newest first', () => {

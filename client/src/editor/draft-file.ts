@@ -20,23 +20,36 @@ export class DraftFile {
   readonly isSaved = signal(true);
   /** The earlier versions, newest first. */
   readonly versions = signal<v.InferOutput<typeof versionsSchema>>([]);
+  /** The starter code, with its comments in the page's language. */
+  readonly starterCode = signal('');
+  /** The starter code in every language that this page has shown. */
+  readonly #starters = new Set<string>();
+  /** The key of the last draft that was stored unedited. Its language may not be loaded. */
+  readonly #uneditedKey: string;
   readonly #assignment: string;
   readonly #versionsKey: string;
   /** The stored source when this tab last read or wrote it. */
   #lastStored: string | null;
 
-  constructor(
-    assignment: string,
-    readonly starterCode: string,
-  ) {
+  constructor(assignment: string, starterCode: string) {
     this.#assignment = assignment;
     this.#versionsKey = `quorate.versions.${assignment}/${assignment}`;
+    this.#uneditedKey = `quorate.unedited.${assignment}`;
     this.#lastStored = this.#readSource();
     this.source.value = this.#lastStored ?? starterCode;
+    this.setStarter(starterCode);
     this.versions.value = this.#readVersions();
   }
 
+  /** Changes the starter code. The draft follows only if the user has not edited it. */
+  setStarter(code: string): void {
+    this.#starters.add(code);
+    this.starterCode.value = code;
+    if (this.#isStarter(this.source.value)) this.source.value = code;
+  }
+
   edit(source: string): void {
+    if (this.#starters.has(source)) savePreference(this.#uneditedKey, source);
     const stored = this.#readSource();
     const canOverwrite = stored === null || stored === this.#lastStored || this.#keepVersion(stored);
     this.source.value = source;
@@ -60,11 +73,15 @@ export class DraftFile {
     const stored = this.#readSource();
     if (stored === null || stored === this.#lastStored || !this.isSaved.value) return;
     this.#lastStored = stored;
-    this.source.value = stored;
+    this.source.value = this.#isStarter(stored) ? this.starterCode.value : stored;
+  }
+
+  #isStarter(source: string): boolean {
+    return this.#starters.has(source) || source === loadPreference(this.#uneditedKey);
   }
 
   #keepVersion(source: string): boolean {
-    if (source === this.starterCode) return true;
+    if (this.#isStarter(source)) return true;
     const others = this.#readVersions().filter((version) => version.source !== source);
     this.versions.value = [{ source, savedAtMs: Date.now() }, ...others].slice(0, maxVersions);
     return savePreference(this.#versionsKey, JSON.stringify(this.versions.value));

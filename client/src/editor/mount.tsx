@@ -14,13 +14,14 @@ export async function mountEditor(route: Route<'editor'>, element: Element): Pro
   addEventListener('hashchange', () => location.reload());
   await restoreLanguage();
   const workspace = new Workspace(route, location.hash, await loadCourse(location.hash));
-  const { draft, testRun } = workspace;
+  const { draft } = workspace;
+  await workspace.translate();
   for (const event of ['storage', 'pageshow']) addEventListener(event, () => draft.reload());
   addEventListener('beforeunload', (event) => {
     if (!draft.isSaved.value) event.preventDefault();
   });
   onFileDropped((file) => void workspace.importFile(file));
-  language.subscribe(() => testRun.translate());
+  language.subscribe(() => void workspace.translate());
   loadFonts();
   mountPage(<EditorPage workspace={workspace} />, element);
   // The user may first need these after the server has stopped.

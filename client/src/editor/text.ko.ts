@@ -5,11 +5,11 @@ export const editor: EditorText = {
   panes: { statement: '과제', code: '코드', tests: '테스트', api: 'API' },
   place: (number, count) => `과제 ${number}/${count}`,
   passed: '통과',
-  partlyPassed: (passed, count) => `${count}개 중 ${passed}개 통과`,
+  partlyPassed: (passed, count) => `단계 ${count}개 중 ${passed}개 통과`,
   started: '작성 중',
   stage: (number, title) => `${number}단계: ${title}`,
   formats: {
-    requests: '클라이언트 요청(id 필드도 함께 전달됨)',
+    requests: '클라이언트 요청(id 필드가 항상 붙습니다)',
     messages: '메시지',
     outputs: '출력',
     timers: '타이머',
@@ -61,7 +61,7 @@ export const editor: EditorText = {
     title: '과제의 다른 버전에서 작성한 코드',
     notice: (count) =>
       `이 과제의 다른 버전에서 작성하던 코드가 ${count === 1 ? '' : `파일 메뉴에 ${count}개 `}있습니다.`,
-    copy: (count) => (count === 1 ? '가져오기' : '첫 번째 가져오기'),
+    copy: (count) => (count === 1 ? '가져오기' : '첫 번째 코드 가져오기'),
   },
   restore: (version, lines) => `${version} 버전 복원 (${lines}줄)`,
   origins: {
@@ -73,11 +73,12 @@ export const editor: EditorText = {
     '브라우저 저장소가 차단되었거나 가득 차서 저장하지 못했습니다. 페이지를 닫기 전에 파일로 내보내세요.',
   notices: {
     replaced: '코드를 바꿨습니다. 이전 버전은 파일 메뉴에서 복원할 수 있습니다.',
-    notPlayable: '구문 오류가 없고 저장된 코드만 자유 실험에서 실행할 수 있습니다.',
+    notPlayable:
+      '자유 실험에서 실행하려면 코드에 문법 오류가 없고, 코드가 브라우저에 저장되어 있어야 합니다.',
     notReplaced: '현재 버전을 보관할 저장 공간이 없어 코드를 바꾸지 않았습니다.',
     notSource: (maxLength) => `${maxLength}자 이하의 JavaScript 또는 TypeScript 파일을 고르세요.`,
     otherAssignment:
-      '다른 과제의 이름이 붙은 파일이라 가져오지 않았습니다. 해당 과제를 열거나 파일 이름을 바꾸세요.',
+      '파일 이름이 다른 과제의 이름과 같아서 가져오지 않았습니다. 해당 과제를 열거나 파일 이름을 바꾸세요.',
     unreadableFile: '파일을 읽지 못했습니다.',
     damagedLink: '링크가 잘렸습니다. 링크 전체를 복사해 다시 여세요.',
     unknownTest: '이 버전의 Quorate에는 링크가 가리키는 과제나 테스트가 없습니다.',
@@ -95,19 +96,19 @@ export const editor: EditorText = {
     idle: '아직 테스트를 실행하지 않았습니다.',
     running: '실행 중…',
     cancelled: '취소했습니다.',
-    passed: '통과했습니다. 나머지 테스트는 실행하지 않았습니다.',
+    passed: '이 테스트는 통과했습니다. 나머지 테스트는 실행하지 않았습니다.',
     inconclusive: '실패한 테스트는 없지만, 판정하지 못한 테스트가 있습니다.',
     failed: '첫 번째 실패에서 멈췄습니다.',
   },
   stagePassed: '이 단계의 테스트를 통과했습니다.',
   allPassed: '모든 테스트를 통과했습니다.',
-  stale: '실행한 뒤에 코드가 바뀌었습니다.',
+  stale: '테스트를 실행한 뒤에 코드가 바뀌었습니다.',
   runs: (count) => `${count}회`,
   passedRuns: (count) => `${count}회 통과`,
-  failedOnRun: (kind, run) => `${run}회째 ${kind}`,
+  failedOnRun: (kind, run) => `${run}번째 실행에서 ${kind}`,
   failureKinds: { safety: '안전성(safety) 위반', liveness: '활성(liveness) 위반', error: '프로그램 오류' },
   inconclusive: '판정 불가',
-  shrinking: '반례를 줄이는 중…',
+  shrinking: '더 작은 반례를 찾는 중…',
   builtIn: (score) => `(내장 프로토콜: ${score})`,
   nextTask: (title) => `다음: ${title}`,
   timeouts: {
@@ -136,7 +137,10 @@ export const editor: EditorText = {
   noLogs: '출력된 내용이 없습니다. 핸들러에 `console.log`를 넣고 테스트를 다시 실행하세요.',
   omittedLogs: (count) => `… 앞의 ${count}줄 생략`,
   inTest: (test) => `테스트: ${test}.`,
-  omittedEvents: (count) => `처음 이벤트 ${count}개와 그 사이의 장애는 표시하지 않습니다.`,
+  omittedEvents: (count) =>
+    `앞부분의 이벤트 ${count}개는 생략했습니다. 그때 일어난 장애도 표시되지 않습니다.`,
+  omittedLater: (count) => `마지막 이벤트 ${count}개는 기록하지 않았습니다.`,
+  showLater: (count) => `이후의 이벤트 ${count}개도 보기`,
   copyLink: '링크 복사',
   replayLink: '재현 링크',
   copied: '복사했습니다.',
@@ -155,8 +159,9 @@ export const editor: EditorText = {
   partitioned: (side) => `파티션으로 분리됨: ${side}`,
   nodeStatus: { crashed: '다운', scripted: '테스트가 조종', unknown: '이벤트 없음' },
   selectedEvent: '선택한 이벤트',
-  sentAt: (node, time) => `${node}에서 ${time}에 전송`,
-  handlerFailed: '핸들러가 실패해 메시지, 타이머, 상태 변경이 모두 취소되었습니다.',
+  sentAt: (node, time) => `${node} 노드가 ${time}에 보냄`,
+  handlerFailed:
+    '핸들러가 도중에 실패했습니다. 이 핸들러가 보낸 메시지, 설정한 타이머, 바꾼 상태는 모두 취소되었습니다.',
   noCalls: '보낸 메시지도, 설정한 타이머도 없습니다.',
   stateAtEvent: '선택한 이벤트의 노드 상태',
   noState: '이 이벤트에는 표시할 노드 상태가 없습니다.',
@@ -164,7 +169,7 @@ export const editor: EditorText = {
   before: '실행 전',
   after: '실행 후',
   unchanged: '그대로',
-  previousChange: '이 필드가 직전에 바뀐 이벤트로 이동',
+  previousChange: '이 필드를 마지막으로 바꾼 이벤트로 이동',
   allStates: '이 이벤트 직후 모든 노드의 상태',
   more: (count) => `외 ${count}개`,
   showMore: '더 보기',
@@ -194,7 +199,7 @@ export const editor: EditorText = {
     display:
       '클러스터 그림에 쓸 `{ role, epoch }`를 반환합니다. 역할이 `leader`이면 왕관이 붙고, 에포크마다 색이 달라집니다.',
     invariants:
-      '`{ name: (nodes) => boolean }` 형태로 직접 정의하는 불변식(invariant)입니다. 핸들러가 끝날 때마다 실행 중인 노드의 `id`, `durable`, `volatile`을 JSON 사본으로 받습니다. 채점에는 영향이 없습니다.',
+      '`{ name: (nodes) => boolean }` 형태로 직접 정의하는 불변식(invariant)입니다. 이 함수는 핸들러가 끝날 때마다 호출됩니다. `nodes`에는 실행 중인 각 노드의 `id`, `durable`, `volatile`이 JSON 사본으로 들어 있습니다. 채점에는 영향이 없습니다.',
   },
   nodeTitle: '핸들러에서 쓸 수 있는 기능',
   nodeApi: {
@@ -210,8 +215,8 @@ export const editor: EditorText = {
     random:
       '`min` 이상 `max` 이하의 임의의 정수를 반환합니다. 인자가 없으면 0 이상 1 미만의 실수를 반환합니다.',
     reply: '클라이언트 요청에 응답합니다. 이 노드에서 대기 중인 요청이 아니면 무시됩니다.',
-    output: '전달이나 결정처럼 과제에서 검사하는 결과를 보고합니다.',
-    sign: '메시지 사본에 이 노드의 ID(`signer`)와 모든 필드에 대한 서명(`signature`)을 붙여 반환합니다.',
+    output: '값을 전달했다거나 결정했다는 등, 과제가 검사할 결과를 출력합니다.',
+    sign: '메시지 전체에 서명한 사본을 반환합니다. 사본에는 이 노드의 ID(`signer`)와 서명(`signature`)이 붙습니다.',
     verify:
       '`message.signer`가 이 내용 그대로 서명했는지를 반환합니다. 안에 담긴 다른 메시지의 서명은 검증하지 않습니다.',
     digest: 'JSON 값의 짧은 해시를 반환합니다. 객체의 필드 순서는 결과에 영향을 주지 않습니다.',

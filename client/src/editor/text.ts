@@ -142,6 +142,8 @@ export const editorText = defineText('editor', {
   inTest: (test: string) => `Test: ${test}.`,
   omittedEvents: (count: number) =>
     `The replay omits the first ${formatCount(count, 'event')}, including any faults among them.`,
+  omittedLater: (count: number) => `The last ${count} events were not recorded.`,
+  showLater: (count: number) => (count === 1 ? 'Show the later event' : `Show the ${count} later events`),
   copyLink: 'Copy link',
   replayLink: 'Replay link',
   copied: 'Copied.',

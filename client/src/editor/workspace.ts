@@ -17,18 +17,13 @@ import {
 import { programLimits } from '@quorate/grader/sdk';
 import { writePlaygroundScript } from '../browser/drafts.js';
 import { defaultTabCount, formatRoute, type Route, type RouteParams } from '../ui/platform/routes.js';
-import {
-  assignmentLanguage,
-  assignments,
-  normaliseLineEndings,
-  readSolution,
-  readStarter,
-} from './assignments.js';
+import { assignmentLanguage, assignments, normaliseLineEndings, readSolution } from './assignments.js';
 import { type Course, type LoadedCourse, listEarlierDrafts } from './course.js';
 import { DraftFile } from './draft-file.js';
 import { hasPassed, markPassed } from './progress.js';
 import { runJob } from './runner/run-job.js';
 import { TestRun } from './runner/test-run.js';
+import { loadStarter, readStarter } from './starters.js';
 import type { EditorText } from './text.js';
 
 /** The tabs beside the code. On a phone, the code is a tab too. */
@@ -81,7 +76,7 @@ export class Workspace {
     this.stage = computed(() => findOrFirst(listStages(this.assignment.value), stageId));
     this.draft = new DraftFile(assignment.id, course?.definition.starter ?? readStarter(assignment.id));
     this.earlierDrafts = listEarlierDrafts(assignment.id).filter(
-      ({ source }) => source !== this.draft.starterCode,
+      ({ source }) => source !== this.draft.starterCode.value,
     );
     this.#link =
       decoded !== null && error === null && id === assignment.id && canReplay(assignment, decoded.spec)
@@ -99,6 +94,27 @@ export class Workspace {
     else if (showsSolution) {
       this.origin.value = 'reference';
       this.pane.value = 'code';
+    }
+  }
+
+  /** Translates the starter code and the explanations of failed tests into the page's language. */
+  async translate(): Promise<void> {
+    const language = assignmentLanguage.peek();
+    const starter = await this.#loadStarter(language);
+    if (language !== assignmentLanguage.peek()) return;
+    const { isResultStale, testRun } = this;
+    this.draft.setStarter(starter);
+    testRun.translate(isResultStale ? testRun.source.value : this.source.value);
+  }
+
+  async #loadStarter(language: string): Promise<string> {
+    const current = this.draft.starterCode.peek();
+    if (this.course !== null) return current;
+    try {
+      return await loadStarter(this.assignment.peek().id, language);
+    } catch (cause) {
+      console.warn('The starter code could not be loaded in this language:', cause);
+      return current;
     }
   }
 

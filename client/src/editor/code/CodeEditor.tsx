@@ -41,8 +41,8 @@ export function CodeEditor({
     [annotations, marks.length + errors.length > 0 && source],
   );
   useLayoutEffect(() => {
-    const isAtEnd = replay === null || replay.event.value === replay.recording.events.at(-1);
-    const line = (isAtEnd ? locate(violation?.line) : null) ?? marks[0]?.line;
+    const isAtFocus = replay === null || replay.index.value === replay.focus;
+    const line = (isAtFocus ? locate(violation?.line) : null) ?? marks[0]?.line;
     if (line !== undefined) view.current?.scrollToLine(line);
   }, [violation, replay?.event.value]);
   useLayoutEffect(() => {

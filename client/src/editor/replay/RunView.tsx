@@ -1,10 +1,17 @@
-import { describeExample, describeStep, formatValue, type Stall } from '@quorate/grader/assignments';
+import {
+  describeCause,
+  describeExample,
+  describeStep,
+  formatValue,
+  type Stall,
+} from '@quorate/grader/assignments';
 import { clipText } from '@quorate/protocols/core';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { PanelView } from '../../figure/FigureView.js';
 import { clusterLogs } from '../../figure/parts/cluster-logs.js';
 import { describeLogRows, type LogRow } from '../../figure/parts/logs.js';
 import { figureText } from '../../figure/text.js';
+import { Button } from '../../ui/Button.js';
 import { Tabs } from '../../ui/Tabs.js';
 import { TextWithCode } from '../../ui/TextWithCode.js';
 import { harnessText } from '../assignments.js';
@@ -35,6 +42,8 @@ export function RunView({ workspace }: Props) {
   }, [violation, replay]);
   if (replay === null && violation === undefined) return null;
   const missed = replay?.recording.missed ?? null;
+  const failure = replay?.recording.failure;
+  const cause = failure && describeCause(failure, harnessText.value);
   const { title, explanation } = violation ?? (missed === null ? text.passedRun : text.missedRun(missed));
   return (
     <section
@@ -47,6 +56,7 @@ export function RunView({ workspace }: Props) {
         <p>
           <TextWithCode text={clipText(explanation, maxExplanationLength)} />
         </p>
+        {cause && <p class="run-cause">{clipText(cause, maxExplanationLength)}</p>}
       </div>
       <SourceLine workspace={workspace} line={violation?.line} />
       <SourceLine workspace={workspace} line={violation?.callerLine} isCaller />
@@ -58,7 +68,7 @@ export function RunView({ workspace }: Props) {
 }
 
 function ReplayView({ workspace, replay }: Props & { readonly replay: RunReplay }) {
-  const { spec, omittedEventCount, failure } = replay.recording;
+  const { spec, omittedEventCount, omittedLaterCount, failure } = replay.recording;
   const view = replay.view.value;
   const event = replay.event.value;
   const test = workspace.assignment.value.tests.find(({ id }) => id === spec.test);
@@ -73,7 +83,10 @@ function ReplayView({ workspace, replay }: Props & { readonly replay: RunReplay 
         <p class="muted">
           {test !== undefined && editorText.value.inTest(test.title)}{' '}
           {failure !== null && describeExample(failure, harnessText.value)}{' '}
-          {omittedEventCount > 0 && editorText.value.omittedEvents(omittedEventCount)}
+          {omittedEventCount > 0 && editorText.value.omittedEvents(omittedEventCount)}{' '}
+          {omittedLaterCount > 0 &&
+            replay.laterCount === 0 &&
+            editorText.value.omittedLater(omittedLaterCount)}
         </p>
         <CopyLink
           label={editorText.value.replayLink}
@@ -81,7 +94,6 @@ function ReplayView({ workspace, replay }: Props & { readonly replay: RunReplay 
           formatLink={() => workspace.formatReplayLink(spec)}
         />
       </div>
-      {failure?.stall && <StallReport stall={failure.stall} />}
       {event !== undefined && (
         <>
           <div class="run-toolbar">
@@ -112,11 +124,17 @@ function ReplayView({ workspace, replay }: Props & { readonly replay: RunReplay 
           )}
           {view === 'console' && <ConsoleOutput replay={replay} />}
           <StepControls replay={replay} />
+          {replay.laterCount > 0 && (
+            <Button kind="quiet" onClick={() => workspace.testRun.showLaterEvents()}>
+              {editorText.value.showLater(replay.laterCount)}
+            </Button>
+          )}
           {hasLogs && <Logs rows={listLogs(cluster, event)} />}
           <EventDetails {...{ workspace, replay, event }} />
           <NodeStates cluster={cluster} />
         </>
       )}
+      {failure?.stall && <StallReport stall={failure.stall} />}
     </>
   );
 }
@@ -137,7 +155,7 @@ function Logs({ rows }: { readonly rows: readonly LogRow[] }) {
 function StallReport({ stall: { unanswered, nodes } }: { readonly stall: Stall }) {
   const text = editorText.value;
   return (
-    <details class="run-states" open={nodes.length <= maxListed}>
+    <details class="run-states">
       <summary>{text.stall}</summary>
       {unanswered.slice(0, maxListed).map(({ node, request }, i) => (
         <p key={i}>

@@ -31,6 +31,7 @@ const recording: Recording = {
   missed: null,
   scriptedNodes: [],
   omittedEventCount: 0,
+  omittedLaterCount: 0,
   faultCount: 1,
   events: [
     step({ input: { kind: 'start' }, before: null, after: state(0) }),
@@ -49,6 +50,22 @@ it('traces a message to the line and the step that sent it, and not to an identi
   const replay = new RunReplay(recording);
   expect(replay.marks.value).toEqual([{ line: 7, kind: 'cause' }]);
   expect(replay.findSender(receipt)).toBe(2);
+});
+
+it('ends at the cause of a failure, and marks none of its innocent calls', () => {
+  const violation = { title: '', explanation: '', nodes: [] };
+  const cause = { index: 1, reason: 'noReaction' } as const;
+  const failed: Recording = {
+    ...recording,
+    failure: { ...recording, kind: 'liveness', violation, stall: null, cause },
+  };
+  const replay = new RunReplay(failed);
+  expect([replay.index.value, replay.listed.value.length, replay.laterCount]).toEqual([1, 2, 3]);
+  expect(replay.marks.value).toEqual([]);
+  const whole = new RunReplay(failed, true);
+  expect([whole.index.value, whole.listed.value.length, whole.laterCount]).toEqual([1, 5, 0]);
+  whole.move(1);
+  expect(whole.marks.value).toEqual([{ line: 7, kind: 'call' }]);
 });
 
 it('steps over filtered events, but can always reach the last event', () => {

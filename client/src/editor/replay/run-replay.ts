@@ -1,5 +1,12 @@
 import { computed, signal } from '@preact/signals';
-import { compareStates, type Recording, type RunEvent, type StepEvent } from '@quorate/grader/assignments';
+import {
+  compareStates,
+  getFocusIndex,
+  listEventsToFocus,
+  type Recording,
+  type RunEvent,
+  type StepEvent,
+} from '@quorate/grader/assignments';
 import { stringifyState } from '@quorate/grader/sdk';
 import { type MessagePath, traceMessages } from './space-time.js';
 
@@ -8,7 +15,7 @@ export type LineMark = { readonly line: number; readonly kind: 'call' | 'cause' 
 
 export const replayViews = ['spaceTime', 'cluster', 'console'] as const;
 
-/** A position within the recorded events of a run. It starts at the last event. */
+/** A position within the recorded events of a run. It starts at a failure's cause, or else at the last event. */
 export class RunReplay {
   readonly index = signal(0);
   readonly view = signal<(typeof replayViews)[number]>('spaceTime');
@@ -48,6 +55,12 @@ export class RunReplay {
   readonly marks = computed((): LineMark[] => {
     const event = this.event.value;
     if (event?.kind !== 'step') return [];
+    const { failure } = this.recording;
+    if (failure?.cause?.index === this.index.value) {
+      // The violation's own line is marked as an error. The step's other calls are not to blame.
+      const line = failure.violation.callerLine;
+      return line === undefined ? [] : [{ line, kind: 'call' }];
+    }
     const calls = [...event.actions.filter(({ kind }) => kind === 'send'), ...event.actions];
     const marks = [...new Set(calls.map(({ line }) => line))].flatMap((line): LineMark[] =>
       line === undefined ? [] : [{ line, kind: 'call' }],
@@ -58,12 +71,29 @@ export class RunReplay {
   /** False if the program keeps no state. */
   readonly hasState: boolean;
 
-  constructor(readonly recording: Recording) {
-    this.index.value = recording.events.length - 1;
+  /** The displayed part of the run. It ends at a failure's cause, unless `showsLaterEvents` is set. */
+  readonly recording: Recording;
+  /** The index of the event that shows the failure, or of the last event. */
+  readonly focus: number;
+
+  constructor(
+    readonly whole: Recording,
+    showsLaterEvents = false,
+  ) {
+    const run = { cause: whole.failure?.cause ?? null, events: whole.events };
+    this.focus = getFocusIndex(run);
+    const recording = showsLaterEvents ? whole : { ...whole, events: listEventsToFocus(run) };
+    this.recording = recording;
+    this.index.value = this.focus;
     this.messages = traceMessages(recording.events);
     this.hasState = recording.events.some(
       (event) => event.kind === 'step' && compareStates(null, event.after).length > 0,
     );
+  }
+
+  /** The number of recorded events that follow the displayed part. */
+  get laterCount(): number {
+    return this.whole.events.length - this.recording.events.length;
   }
 
   select(index: number): void {

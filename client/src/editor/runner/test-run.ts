@@ -66,6 +66,12 @@ export class TestRun {
     this.error.value = error;
   }
 
+  /** Extends the displayed run beyond its failure's cause. */
+  showLaterEvents(): void {
+    const replay = this.replay.value;
+    if (replay !== null) this.#display(new RunReplay(replay.whole, true));
+  }
+
   #displayRunIn(message: WorkerMessage): void {
     if (message.kind === 'recording') this.#display(new RunReplay(message.recording));
     if (message.kind === 'result' && message.result.failure !== null)
@@ -86,9 +92,9 @@ export class TestRun {
   /**
    * Reruns tests that did not pass after a language change, because the test worker generates the explanations.
    */
-  translate(): void {
+  translate(source: string): void {
     if (this.#task !== null && ['failed', 'inconclusive'].includes(this.status.value))
-      void this.start(this.source.value, this.#task);
+      void this.start(source, this.#task);
   }
 }
 

@@ -88,14 +88,16 @@ function Notices({ workspace }: Props) {
           </p>
         </div>
       )}
-      {earlierDraft !== undefined && origin.value === 'draft' && draft.source.value === draft.starterCode && (
-        <div class="editor-notice">
-          <p>{text.earlierDrafts.notice(earlierDrafts.length)}</p>
-          <Button onClick={() => workspace.replaceDraft(earlierDraft.source)}>
-            {text.earlierDrafts.copy(earlierDrafts.length)}
-          </Button>
-        </div>
-      )}
+      {earlierDraft !== undefined &&
+        origin.value === 'draft' &&
+        draft.source.value === draft.starterCode.value && (
+          <div class="editor-notice">
+            <p>{text.earlierDrafts.notice(earlierDrafts.length)}</p>
+            <Button onClick={() => workspace.replaceDraft(earlierDraft.source)}>
+              {text.earlierDrafts.copy(earlierDrafts.length)}
+            </Button>
+          </div>
+        )}
       {!draft.isSaved.value && (
         <p class="editor-notice error" role="alert">
           {text.notSaved}

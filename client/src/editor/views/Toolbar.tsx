@@ -84,7 +84,7 @@ function FileMenu({ workspace }: Props) {
       >
         {text.exportFile}
       </Button>
-      <Button onClick={() => workspace.replaceDraft(isDraft ? draft.starterCode : source.value)}>
+      <Button onClick={() => workspace.replaceDraft(isDraft ? draft.starterCode.value : source.value)}>
         {isDraft ? text.reset : text.copyToDraft}
       </Button>
       <hr />

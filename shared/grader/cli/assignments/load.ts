@@ -27,10 +27,11 @@ export async function loadAssignment(
   return loadCourseAssignment(await engine.instantiate(), { name, source: readProgram(name) }, language);
 }
 
-export function readStarter(assignment: Assignment | CourseAssignment): string {
+/** Returns the starter code. A built-in assignment's comments are in the given language. */
+export function readStarter(assignment: Assignment | CourseAssignment, language: AssignmentLanguage): string {
   return 'definition' in assignment
     ? assignment.definition.starter
-    : readExample(`starters/${assignment.id}.js`);
+    : readExample(`starters/${language === 'en' ? '' : `${language}/`}${assignment.id}.js`);
 }
 
 export function getErrorMessage(error: unknown): string {

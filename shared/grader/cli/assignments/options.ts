@@ -7,7 +7,10 @@ export const assignmentArgument = new Argument(
   '<assignment>',
   `${builtInIds.join(', ')}, or an assignment file`,
 );
-export const languageOption = new Option('--language <code>', 'the language of statements and explanations')
+export const languageOption = new Option(
+  '--language <code>',
+  'the language of statements, starter comments and explanations',
+)
   .choices(Object.keys(assignmentsText))
   .default('en');
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { assignmentsText, type Failure, type StepEvent } from '../../src/assignments/index.js';
 import type { NodeState } from '../../src/sdk/index.js';
-import { formatFailedRun, formatViolation } from './report.js';
+import { formatFailedRun, formatVerdict, formatViolation } from './report.js';
 
 const tick = (before: NodeState['volatile'], after = before): StepEvent => ({
   kind: 'step',
@@ -21,6 +21,8 @@ const failure: Failure = {
   scriptedNodes: [],
   events: [],
   omittedEventCount: 0,
+  omittedLaterCount: 0,
+  cause: null,
   faultCount: 0,
 };
 const report = (fields: Partial<Failure>, events = 12, full = false) =>
@@ -71,6 +73,16 @@ it('quotes the line of a violation and its caller', () => {
     'send();\nhelper();',
   );
   expect(lines.slice(1)).toEqual(['  a.js:1  send();', '  called from a.js:2  helper();']);
+});
+
+it('ends a report at the cause, and names the cause in the verdict', () => {
+  const events = log.map((_, i) => ({ ...tick({ term: `t${i}` }, { term: `t${i + 1}` }), timeMs: i }));
+  const late = { ...failure, events, cause: { index: 20, reason: 'noReaction' } } as const;
+  expect(report(late)).toMatch(
+    / 20 ms {2}n1's tick timer fires {2}← the cause\n.*\n.*\n {2}… 19 later events/,
+  );
+  expect(report(late, 40)).toMatch(/← the cause.* 39 ms/s);
+  expect(formatVerdict(late, 'a.js', '', assignmentsText.en.harness).join()).toContain('Look at 20 ms');
 });
 
 it('prints a change from null to NaN', () => {

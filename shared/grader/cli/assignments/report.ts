@@ -3,14 +3,17 @@ import { clipText, truncateText } from '@quorate/protocols/core';
 import { showProgress } from '@quorate/simulator/cli/output.js';
 import {
   compareStates,
+  describeCause,
   describeEvent,
   describeExample,
   describeStep,
   type Failure,
   formatAction,
   formatValue,
+  getFocusIndex,
   type HarnessText,
   listChangedElements,
+  listEventsToFocus,
   type RunEvent,
   type Score,
   type Stall,
@@ -38,7 +41,8 @@ export function print(lines: readonly string[]): void {
 export function formatLogs({
   events,
   omittedEventCount,
-}: Pick<Failure, 'events' | 'omittedEventCount'>): string[] {
+  omittedLaterCount,
+}: Pick<Failure, 'events' | 'omittedEventCount' | 'omittedLaterCount'>): string[] {
   const lines = events
     .filter((event) => event.kind === 'step')
     .flatMap(({ timeMs, node, actions }) =>
@@ -49,6 +53,7 @@ export function formatLogs({
   return [
     ...(omittedEventCount > 0 ? [`  … the logs of ${omittedEventCount} earlier events were not kept`] : []),
     ...(lines.length > 0 ? lines : ['    No logs.']),
+    ...(omittedLaterCount > 0 ? [`  … the logs of ${omittedLaterCount} later events were not kept`] : []),
   ];
 }
 
@@ -73,21 +78,38 @@ export function formatViolation(
   ];
 }
 
+/** Returns the lines that explain a failure: the violation, its source lines and its cause. */
+export function formatVerdict(failure: Failure, file: string, source: string, text: HarnessText): string[] {
+  const cause = describeCause(failure, text);
+  const { violation } = failure;
+  const explanation = cause === null ? violation.explanation : `${violation.explanation} ${cause}`;
+  return formatViolation({ ...violation, explanation }, file, source);
+}
+
 /** `events` is the number of events to print. With `full`, long messages are not shortened. */
 export type ReportOptions = { readonly events: number; readonly full?: boolean };
 
-/** Returns the lines that describe the end of a failed run. */
+/** Returns the lines that describe a failed run up to its cause. If `maxEvents` allows, they describe all of it. */
 export function formatFailedRun(
   failure: Failure,
   { events: maxEvents, full }: ReportOptions,
   text: HarnessText,
 ): string[] {
-  const { events, omittedEventCount, stall } = failure;
-  const shown = events.length <= maxEvents ? events : omitIdleTicks(events).slice(-maxEvents);
+  const { omittedEventCount, omittedLaterCount, stall } = failure;
+  const focus = getFocusIndex(failure);
+  const events = failure.events.length <= maxEvents ? failure.events : listEventsToFocus(failure);
+  const laterCount = failure.events.length - events.length + omittedLaterCount;
+  const shown =
+    events.length <= maxEvents
+      ? events
+      : omitIdleTicks(events, focus).slice(-Math.max(maxEvents, events.length - focus));
   const start = shown[0] === undefined ? 0 : events.indexOf(shown[0]);
   const hiddenCount = omittedEventCount + start;
   const idleCount = events.length - start - shown.length;
-  const formatEvents = (maxLength: number) => shown.flatMap((event) => formatEvent(event, maxLength, text));
+  const formatEvents = (maxLength: number) =>
+    shown.flatMap((event) =>
+      formatEvent(event, failure.cause !== null && event === events[focus], maxLength, text),
+    );
   const whole = formatEvents(Infinity);
   const lines = full ? whole : formatEvents(maxValueLength);
   return [
@@ -95,22 +117,23 @@ export function formatFailedRun(
     '',
     ...(hiddenCount > 0 ? [`  … ${hiddenCount} earlier events (see --events)`] : []),
     ...(idleCount > 0
-      ? [`  Idle timer events omitted below: ${idleCount} (--events ${events.length} shows them)`]
+      ? [`  Idle timer events omitted below: ${idleCount} (--events ${failure.events.length} shows them)`]
       : []),
     ...lines,
+    ...(laterCount > 0 ? [`  … ${laterCount} later events (see --events)`] : []),
     ...(lines.some((line, i) => line !== whole[i]) ? ['  Long messages are shortened (see --full)'] : []),
     ...(stall === null ? [] : ['', ...formatStall(stall, text)]),
   ];
 }
 
 /**
- * Omits the steps in which a timer only set itself again, except for the last event. Such a step may also count ticks:
+ * Omits the steps in which a timer only set itself again, except for the selected event. Such a step may also count ticks:
  * it changes only volatile numbers that the timer's previous step changed too.
  */
-function omitIdleTicks(events: readonly RunEvent[]): RunEvent[] {
+function omitIdleTicks(events: readonly RunEvent[], focus: number): RunEvent[] {
   const counters = new Map<string, string[]>();
   return events.filter((event, index) => {
-    if (event.kind !== 'step' || event.input.kind !== 'timer' || index === events.length - 1) return true;
+    if (event.kind !== 'step' || event.input.kind !== 'timer' || index === focus) return true;
     const { node, input, actions } = event;
     const changes = listChanges(event);
     const timer = `${node}/${input.name}`;
@@ -147,8 +170,8 @@ function formatChange({ name, before, after }: StateField): string {
   return `${truncateText(name, maxValueLength)}: ${shorten(old)} → ${shorten(current)}`;
 }
 
-function formatEvent(event: RunEvent, maxLength: number, text: HarnessText): string[] {
-  const heading = `${String(event.timeMs).padStart(6)} ms  ${describeEvent(event, text)}`;
+function formatEvent(event: RunEvent, isCause: boolean, maxLength: number, text: HarnessText): string[] {
+  const heading = `${String(event.timeMs).padStart(6)} ms  ${describeEvent(event, text)}${isCause ? '  ← the cause' : ''}`;
   if (event.kind !== 'step') return [heading];
   const { input, actions } = event;
   const changes = listChanges(event);

@@ -94,7 +94,7 @@ async function gradeFolder(name: string, folder: string, options: Options): Prom
     excluded: builtInIds.includes(name) ? [output] : [output, name],
   });
   const grading = { ...options, assignment: name, tests: tests.map(({ id }) => id) };
-  const freeTests = await findFreeTests(readStarter(assignment), grading);
+  const freeTests = await findFreeTests(readStarter(assignment, 'en'), grading);
   const rubric = { tests, points: options.points, freeTests };
   const descriptor = openOutput(output, options.force === true);
   const save = (grades: readonly Grade[]): void => {

@@ -25,7 +25,7 @@ async function createStarter(
   const { title, summary, statement, formats, stages = [] } = assignment;
   if (file !== undefined) {
     if (existsSync(file)) throw new Error(`${file} already exists. Choose another name.`);
-    await writeFile(file, readStarter(assignment), { flag: 'wx' });
+    await writeFile(file, readStarter(assignment, options.language), { flag: 'wx' });
   }
   const goals = stages.map((stage) => `${stage.title} (--stage ${stage.id}): ${stage.goal}`);
   console.log([`${title}: ${summary}`, ...goals, ...statement].join('\n\n'));

@@ -24,6 +24,7 @@ import {
 import {
   formatFailedRun,
   formatScore,
+  formatVerdict,
   formatViolation,
   print,
   type ReportOptions,
@@ -88,6 +89,7 @@ async function testFile(
   const loaded = await loadAssignment(assignment, options.language);
   if (signal.aborted) return;
   const replay = { assignment: loaded.id, course: 'source' in loaded ? loaded.source : undefined, source };
+  const text = assignmentsText[options.language].harness;
   const formatFailure = (failure: Failure): string[] => {
     const link = formatEditorLink(options.url, encodeReplayFragment({ ...replay, spec: failure.spec }));
     return [
@@ -96,9 +98,9 @@ async function testFile(
       'Step through this run in the browser, while the server is running:',
       link,
       '',
-      ...formatFailedRun(failure, options, assignmentsText[options.language].harness),
+      ...formatFailedRun(failure, options, text),
       '',
-      ...formatViolation(failure.violation, file, source),
+      ...formatVerdict(failure, file, source, text),
     ];
   };
   let exitCode = 0;

@@ -21,6 +21,18 @@ export const corpus: Corpus = {
     'ignoring a broadcast after its delivery': [['const { echoes', 'if (instance.delivered) return; $&']],
   },
   mistakes: {
+    'messages that skip the last peer': {
+      edits: [
+        ['node.broadcast(message);', 'for (const peer of node.peers.slice(0, -1)) node.send(peer, message);'],
+      ],
+      test: 'thresholds',
+      report: /Missing step/,
+    },
+    'an Initial that reaches no peer': {
+      edits: [["sendToAll(node, { type: 'Initial'", "node.send(node.id, { type: 'Initial'"]],
+      test: 'no-faults',
+      report: /Validity violated/,
+    },
     'delivery without communication': {
       edits: [["sendToAll(node, { type: 'Initial'", "node.output({ type: 'deliver'"]],
       test: 'no-faults',

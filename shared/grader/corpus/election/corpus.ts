@@ -37,6 +37,11 @@ export const corpus: Corpus = {
     classes: { file: 'classes.js' },
   },
   mistakes: {
+    'vote requests that are never answered': {
+      edits: [['return vote(node, from, isCurrent);', 'return;']],
+      test: 'no-faults',
+      report: /no candidate receives a majority/,
+    },
     'only one follower gets heartbeats after a while': {
       edits: [
         [
@@ -112,6 +117,14 @@ export const corpus: Corpus = {
       edits: [["node.setTimer('heartbeat', 50);", '']],
       test: 'no-faults',
       report: /no heartbeat had reached it/,
+    },
+    'a leader whose election timer keeps running': {
+      edits: [
+        ["node.clearTimer('election');", ''],
+        ['function startElection(node: Server) {', "$& node.clearTimer('heartbeat');"],
+      ],
+      test: 'no-faults',
+      report: /was the leader, and started an election/,
     },
     'a follower that ignores heartbeats': {
       edits: [['if (isCurrent) becomeFollower(node);', '']],

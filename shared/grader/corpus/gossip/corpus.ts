@@ -16,6 +16,11 @@ export const corpus: Corpus = {
     ],
   },
   mistakes: {
+    'storing relayed items without delivering them': {
+      edits: [['deliver(node, rumour)', 'node.volatile.known.set(rumour.id, rumour)']],
+      test: 'anti-entropy',
+      report: /Item not delivered/,
+    },
     'delivery without communication': {
       edits: [[/node.send\(/g, 'void (']],
       test: 'no-faults',

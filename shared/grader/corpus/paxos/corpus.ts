@@ -59,6 +59,11 @@ export const corpus: Corpus = {
     ],
   },
   mistakes: {
+    'ignoring Decided': {
+      edits: [["case 'Decided':", "case 'Decided': return;"]],
+      test: 'one-proposer',
+      report: /received `Decided`, but never output/,
+    },
     'a decision without communication': {
       edits: [['prepare(node, request.value)', 'decide(node, request.value)']],
       test: 'one-proposer',

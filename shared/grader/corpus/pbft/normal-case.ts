@@ -1,6 +1,11 @@
 import type { Corpus } from '../corpus.js';
 
 export const normalCaseMistakes: Corpus['mistakes'] = {
+  'a submit that is ignored': {
+    edits: [["multicast(node, node.sign({ type: 'Request', id, operation }));", '']],
+    test: 'no-faults',
+    report: /Request not sent/,
+  },
   'no signature check': {
     edits: [['if (node.verify(message))', '']],
     test: 'votes',

@@ -1,6 +1,11 @@
 import type { Corpus } from '../corpus.js';
 
 export const viewChangeMistakes: Corpus['mistakes'] = {
+  'a primary that sends no NewView': {
+    edits: [["multicast(node, node.sign({ type: 'NewView', ...newView }));", 'return;']],
+    test: 'new-primary',
+    report: /NewView not sent/,
+  },
   'a key that joins view and number without a separator': {
     edits: [
       ['state.log.clear();', ''],

@@ -6,6 +6,11 @@ export const corpus: Corpus = {
     'additional fields': [["{ type: 'Pong', id", "{ type: 'Pong', at: node.now(), id"]],
   },
   mistakes: {
+    'a missing Pong': {
+      edits: [["node.send(from, { type: 'Pong', id: message.id });", 'return;']],
+      test: 'one',
+      report: /never sent n\d a `Pong`/,
+    },
     'a reply that does not wait for the Pong': {
       edits: [['node.send(request.to', "node.reply(request.id, 'pong'); node.send(request.to"]],
       test: 'one',

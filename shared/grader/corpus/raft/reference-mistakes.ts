@@ -7,6 +7,26 @@ export const consistencyCheck =
   'if (termAt(node, request.prevLogIndex) !== request.prevLogTerm) return false;';
 
 export const referenceMistakes: Corpus['mistakes'] = {
+  'a follower that ignores leaderCommit in heartbeats': {
+    edits: [
+      [
+        'const committed = Math.min(request.leaderCommit, index);',
+        'const committed = request.entries.length === 0 ? 0 : Math.min(request.leaderCommit, index);',
+      ],
+    ],
+    test: 'requests',
+    report: /does not catch up/,
+  },
+  'a follower that never applies entries': {
+    edits: [['Math.max(node.volatile.commitIndex, committed)', '0']],
+    test: 'follower',
+    report: /Committed entries not applied/,
+  },
+  'a leader that never sends its commit index': {
+    edits: [['leaderCommit: node.volatile.commitIndex', 'leaderCommit: 0']],
+    test: 'requests',
+    report: /does not catch up/,
+  },
   'a vote that is not persisted': {
     edits: onStart('node.durable.votedFor = null'),
     test: 'two-candidates',

@@ -1,11 +1,14 @@
-import { Deliveries, type MissingDelivery } from '../common/broadcast.js';
+import { Deliveries, type Diagnosis, type MissingDelivery } from '../common/broadcast.js';
 import { History } from '../common/history.js';
 import { listSends } from '../common/rules.js';
-import type { Checker, Violation } from '../harness/types.js';
+import { first, sends } from '../harness/cause.js';
+import type { Checker, LateViolation, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import {
   type BrachaMessage,
   type BrachaStep,
+  blameReceipt,
+  describeMessage,
   getBroadcastName,
   getReceivedMessage,
   getThresholds,
@@ -53,7 +56,7 @@ export class BrachaChecker implements Checker<BrachaStep> {
     return violations.find((violation) => violation !== null) ?? null;
   }
 
-  findPending(nodes: readonly string[]): Violation | null {
+  findPending(nodes: readonly string[]): LateViolation | null {
     if (nodes.length < this.nodes.length - getThresholds(this.nodes).f) return null;
     const missing = this.deliveries.findMissing(nodes);
     return missing && this.deliveries.describe(missing, this.explain(missing, nodes));
@@ -63,16 +66,26 @@ export class BrachaChecker implements Checker<BrachaStep> {
    * Returns the likely cause of a missing delivery. It looks for a node that had received enough messages to
    * deliver, send Ready or send Echo, but did not.
    */
-  private explain({ name, value, node }: MissingDelivery, nodes: readonly string[]): string {
+  private explain({ name, value, node, source }: MissingDelivery, nodes: readonly string[]): Diagnosis {
     const { text } = this;
     const { f, echoQuorum } = getThresholds(this.nodes);
     const getSenders = (id: string, type: BrachaMessage['type']) => this.senders.get([id, type, name, value]);
-    if (getSenders(node, 'Ready').size > 2 * f) return text.noDelivery(node, 2 * f + 1);
+    const blame = (advice: string, id: string, type: BrachaMessage['type']) =>
+      blameReceipt(advice, id, type, name, value);
+    if (getSenders(node, 'Ready').size > 2 * f) return blame(text.noDelivery(node, 2 * f + 1), node, 'Ready');
     for (const id of nodes.filter((other) => !getSenders(other, 'Ready').has(other))) {
-      if (getSenders(id, 'Echo').size >= echoQuorum) return text.noReady(id, echoQuorum);
-      if (getSenders(id, 'Ready').size > f) return text.noAmplification(id, f + 1);
+      if (getSenders(id, 'Echo').size >= echoQuorum) return blame(text.noReady(id, echoQuorum), id, 'Echo');
+      if (getSenders(id, 'Ready').size > f) return blame(text.noAmplification(id, f + 1), id, 'Ready');
     }
     const silent = nodes.find((id) => getSenders(id, 'Initial').size > 0 && !getSenders(id, 'Echo').has(id));
-    return silent === undefined ? text.tooFewMessages(node) : text.noEcho(silent);
+    if (silent !== undefined) return blame(text.noEcho(silent), silent, 'Initial');
+    const advice = text.tooFewMessages(node);
+    for (const type of ['Initial', 'Echo', 'Ready'] as const) {
+      const isMissed = (id: string) => nodes.some((other) => !getSenders(other, type).has(id));
+      const sender = nodes.find((id) => getSenders(id, type).has(id) && isMissed(id));
+      if (sender !== undefined)
+        return { advice, cause: first('partialSend', sender, sends(describeMessage(type, name, value))) };
+    }
+    return blame(advice, source, 'Initial');
   }
 }

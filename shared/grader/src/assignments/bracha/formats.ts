@@ -1,6 +1,7 @@
 import { byzantineFaultsTolerated, byzantineQuorumSize } from '@quorate/protocols/core';
 import * as v from 'valibot';
-import { broadcastItemFields, broadcastRequest } from '../common/broadcast.js';
+import { broadcastItemFields, broadcastRequest, type Diagnosis } from '../common/broadcast.js';
+import { last, receives, receivesRequest, sends } from '../harness/cause.js';
 import { defineFormat, type MessageOf, type StepOf } from '../harness/formats.js';
 import type { TestCluster } from '../harness/test-cluster.js';
 
@@ -22,6 +23,26 @@ export type BrachaStep = StepOf<typeof formats>;
 /** Returns the name that identifies a broadcast, such as `n1/r2`. */
 export function getBroadcastName({ origin, id }: { readonly origin: string; readonly id: string }): string {
   return `${origin}/${id}`;
+}
+
+/** Returns a diagnosis that blames the last of the messages of this type that required a node to act. */
+export function blameReceipt(
+  advice: string,
+  node: string,
+  type: BrachaMessage['type'],
+  name: string,
+  value: string,
+): Diagnosis {
+  const message = describeMessage(type, name, value);
+  // A request counts as an `Initial`, and a node's own vote counts as soon as it is sent.
+  const own = type === 'Initial' ? receivesRequest({ id: message.id }) : sends(message);
+  return { advice, cause: last('noReaction', node, receives(message), own) };
+}
+
+/** Returns the fields of a message of the broadcast with this name. */
+export function describeMessage(type: BrachaMessage['type'], name: string, value: string) {
+  const slash = name.indexOf('/');
+  return { type, origin: name.slice(0, slash), id: name.slice(slash + 1), value };
 }
 
 /** Returns the number of Byzantine nodes that a cluster tolerates, and the size of its Echo quorum. */

@@ -1,12 +1,16 @@
+import type { Diagnosis } from '../common/broadcast.js';
 import { History } from '../common/history.js';
 import { quote } from '../common/rules.js';
-import type { Violation } from '../harness/types.js';
+import { first, sends } from '../harness/cause.js';
+import type { LateViolation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import {
   type BrachaCluster,
   type BrachaMessage,
   type BrachaStep,
+  blameReceipt,
   deadlineMs,
+  describeMessage,
   getBroadcastName,
   getReceivedMessage,
   getThresholds,
@@ -52,35 +56,46 @@ export class Obligations {
     }
   }
 
-  private findUnmet(): Violation | null {
+  private findUnmet(): LateViolation | null {
     for (const [key, [node, name, value]] of this.unchecked) {
-      const cause = this.explain(node, name, value);
-      if (cause !== null)
-        return { ...this.text.missingStep(quote(name), quote(value), cause), nodes: [node] };
+      const found = this.explain(node, name, value);
+      if (found !== null)
+        return {
+          ...this.text.missingStep(quote(name), quote(value), found.advice),
+          nodes: [node],
+          causes: [found.cause],
+        };
       this.unchecked.delete(key);
     }
     return null;
   }
 
-  private explain(node: string, name: string, value: string): string | null {
+  private explain(node: string, name: string, value: string): Diagnosis | null {
     const { history, text } = this;
     const { nodes } = this.cluster;
     const { f, echoQuorum } = getThresholds(nodes);
     const getVoters = (type: BrachaMessage['type']) => history.get([type, node, name, value]);
     const getReceivers = (type: BrachaMessage['type']) => history.get(['sent', node, type, name]);
+    const blame = (advice: string, type: BrachaMessage['type']) =>
+      blameReceipt(advice, node, type, name, value);
     const hasDelivered = history.get(['delivered', node]).has(name);
     for (const type of ['Initial', 'Echo', 'Ready'] as const) {
       const receivers = getReceivers(type);
       const skipped = nodes.find((id) => id !== node && !receivers.has(id) && !this.suspects.includes(id));
-      if (skipped !== undefined && getVoters(type).has(node)) return text.notSentToAll(node, type, skipped);
+      if (skipped === undefined || !getVoters(type).has(node)) continue;
+      const advice = text.notSentToAll(node, type, skipped);
+      if (receivers.size === 0) return blame(advice, type);
+      return { advice, cause: first('partialSend', node, sends(describeMessage(type, name, value))) };
     }
     // After a delivery, the other nodes no longer need this node's Echo.
     if (getVoters('Initial').size > 0 && getReceivers('Echo').size === 0 && !hasDelivered)
-      return text.noEcho(node);
+      return blame(text.noEcho(node), 'Initial');
     if (getReceivers('Ready').size === 0) {
-      if (getVoters('Echo').size >= echoQuorum) return text.noReady(node, echoQuorum);
-      if (getVoters('Ready').size > f) return text.noAmplification(node, f + 1);
+      if (getVoters('Echo').size >= echoQuorum) return blame(text.noReady(node, echoQuorum), 'Echo');
+      if (getVoters('Ready').size > f) return blame(text.noAmplification(node, f + 1), 'Ready');
     }
-    return getVoters('Ready').size > 2 * f && !hasDelivered ? text.noDelivery(node, 2 * f + 1) : null;
+    return getVoters('Ready').size > 2 * f && !hasDelivered
+      ? blame(text.noDelivery(node, 2 * f + 1), 'Ready')
+      : null;
   }
 }

@@ -3,8 +3,9 @@
 import { evictOldest } from '@quorate/protocols/core';
 import type * as v from 'valibot';
 import type { Tagged } from '../../sdk/index.js';
+import { type Cause, first, last, receives, receivesRequest, sends, starts } from '../harness/cause.js';
 import { defineFormat, requestIdSchema, shortText } from '../harness/formats.js';
-import type { Checker, NodeRules, Step, Violation } from '../harness/types.js';
+import type { Checker, LateViolation, NodeRules, Step, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import { History, NodeHistory } from './history.js';
 import { checkEmitted, listSends, quote, type ViolationText } from './rules.js';
@@ -20,11 +21,13 @@ type BroadcastStep<Message> = Step<Message, v.InferOutput<typeof broadcastReques
 export type BroadcastOptions<Message> = {
   readonly text: AssignmentsText['broadcast'];
   /** For each possible cause, a function that explains why a broadcast from `source` never reached `node`. */
-  readonly causes: Record<'notSent' | 'lost' | 'restarted', (source: string, node: string) => string>;
+  readonly advice: Record<'notSent' | 'lost' | 'restarted', (source: string, node: string) => string>;
   /** Whether a node must remember its deliveries across restarts. */
   readonly isDurable: boolean;
   /** Returns the broadcasts that a message carries. */
   listItems(message: Message): readonly Item[];
+  /** Returns the fields of a message that carries the broadcast with this id. */
+  describeCarrier(id: string): object;
 };
 
 function listReceived<Message>({ input }: BroadcastStep<Message>, options: BroadcastOptions<Message>) {
@@ -65,17 +68,23 @@ export class BroadcastChecker<Message> implements Checker<BroadcastStep<Message>
     return violations.find((violation) => violation !== null) ?? null;
   }
 
-  findPending(nodes: readonly string[]): Violation | null {
+  findPending(nodes: readonly string[]): LateViolation | null {
     const missing = this.deliveries.findMissing(nodes);
     return missing && this.deliveries.describe(missing, this.explain(missing));
   }
 
-  private explain({ name, node, source, isOrigin }: MissingDelivery): string {
-    const { text, causes } = this.options;
+  private explain({ name: id, node, source, isOrigin }: MissingDelivery): Diagnosis {
+    const { text, advice } = this.options;
     const incarnation = this.getIncarnation(source);
-    if (this.history.get(['received', name]).has(node)) return text.ignored(node);
-    if (this.history.get(['sent', name, source, incarnation]).has(node)) return causes.lost(source, node);
-    return causes[incarnation > 1 && !isOrigin ? 'restarted' : 'notSent'](source, node);
+    const carrier = this.options.describeCarrier(id);
+    const arrivals = [receivesRequest({ id }), receives(carrier)];
+    if (this.history.get(['received', id]).has(node))
+      return { advice: text.ignored(node), cause: first('noReaction', node, ...arrivals) };
+    if (this.history.get(['sent', id, source, incarnation]).has(node))
+      return { advice: advice.lost(source, node), cause: last('noRepeat', source, sends(carrier, node)) };
+    return incarnation > 1 && !isOrigin
+      ? { advice: advice.restarted(source, node), cause: last('noReaction', source, starts) }
+      : { advice: advice.notSent(source, node), cause: first('noReaction', source, ...arrivals) };
   }
 
   private getIncarnation(node: string): number {
@@ -148,6 +157,9 @@ export type MissingDelivery = {
   readonly isOrigin: boolean;
 };
 
+/** A sentence about the likely mistake, and the step that shows it. */
+export type Diagnosis = { readonly advice: string; readonly cause: Cause };
+
 const maxBroadcasts = 1_000;
 
 /** Tracks which nodes have delivered the latest broadcasts. A delivery may be added before its request. */
@@ -196,8 +208,13 @@ export class Deliveries {
   }
 
   /** Describes a missing delivery, followed by a sentence about its likely cause. */
-  describe({ name, node, source, isOrigin }: MissingDelivery, cause: string): Violation {
+  describe({ name, node, source, isOrigin }: MissingDelivery, { advice, cause }: Diagnosis): LateViolation {
     const { title, explanation } = this.text[isOrigin ? 'validity' : 'agreement'](source, quote(name), node);
-    return { title, explanation: `${explanation} ${cause}`, nodes: [...new Set([source, node])] };
+    return {
+      title,
+      explanation: `${explanation} ${advice}`,
+      nodes: [...new Set([source, node])],
+      causes: [cause],
+    };
   }
 }

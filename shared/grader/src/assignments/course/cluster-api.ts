@@ -1,10 +1,11 @@
 import { clipText, nextInt } from '@quorate/protocols/core';
 import * as v from 'valibot';
 import { programLimits, type Tagged, taggedSchema } from '../../sdk/index.js';
+import { last } from '../harness/cause.js';
 import { type Format, type Formats, findFormatError } from '../harness/formats.js';
 import { runWithFaults } from '../harness/nemesis.js';
 import type { TestCluster } from '../harness/test-cluster.js';
-import type { Step } from '../harness/types.js';
+import type { LateViolation, Step } from '../harness/types.js';
 import { assignmentsText } from '../languages.js';
 import { type Callback, callbackSchema, integer, list, text } from './definition.js';
 import { describeIssue, removeControlCharacters } from './error.js';
@@ -65,10 +66,23 @@ export function createViolationSchema(nodes: readonly string[]) {
           [],
         ),
         line: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(1))),
+        cause: v.optional(v.object({ node: v.picklist(nodes), timeMs: v.number() })),
       },
       'Expected { title, explanation } or null.',
     ),
   );
+}
+
+type CourseViolation = v.InferOutput<ReturnType<typeof createViolationSchema>>;
+
+/** Converts a violation that an earlier step caused. Without a `cause`, it selects the last step of the first node. */
+export function toLateViolation(found: CourseViolation): LateViolation | null {
+  if (found === null) return null;
+  const { cause, ...violation } = found;
+  if (cause !== undefined)
+    return { ...violation, causes: [last('reported', cause.node, { toMs: cause.timeMs })] };
+  const [node = null] = violation.nodes;
+  return { ...violation, causes: [last(node === null ? 'unknown' : 'lastStep', node, {})] };
 }
 
 /** Leaves out the node's state, which only recorded runs have, so that a verdict cannot depend on it. */
@@ -102,6 +116,8 @@ function requireFormat(formats: readonly Format[], value: Tagged): Tagged {
 export class ClusterApi {
   hasStarted = false;
   private isAdvancing = false;
+  /** The number of `onStep` listeners that are running. */
+  private listenerDepth = 0;
   private readonly node;
   private readonly nodeList;
   private readonly violation;
@@ -194,7 +210,10 @@ export class ClusterApi {
       expectProgress: method([duration, v.optional(callbackSchema)], (ms, findPending) => {
         this.requireStart();
         this.advance(ms, () =>
-          cluster.expectProgress(ms, findPending && (() => sandbox.call('value', findPending, violation))),
+          cluster.expectProgress(
+            ms,
+            findPending && (() => toLateViolation(sandbox.call('value', findPending, violation))),
+          ),
         );
       }),
       schedule: method([duration, callbackSchema], (ms, action) =>
@@ -204,9 +223,17 @@ export class ClusterApi {
         cluster.scheduleOptional(ms, () => this.toAction(action)()),
       ),
       onStep: method([callbackSchema], (listener) =>
-        cluster.onStep((step) => this.toAction(listener)(toVisibleStep(step))),
+        cluster.onStep((step) => {
+          this.listenerDepth += 1;
+          this.toAction(listener)(toVisibleStep(step));
+          this.listenerDepth -= 1;
+        }),
       ),
-      check: method([violation], (found) => cluster.check(found)),
+      check: method([violation], (found) =>
+        this.listenerDepth > 0 && found?.cause === undefined
+          ? cluster.checkStep(found)
+          : cluster.check(toLateViolation(found)),
+      ),
       assume: method([v.unknown(), clipped(500)], (condition, reason) =>
         cluster.assume(Boolean(condition), reason),
       ),

@@ -42,6 +42,20 @@ it('shrinks and replays a failure that only the second stage finds', async () =>
 });
 
 it.each([
+  ["cause: { node: 'n2', timeMs: 20 },", { reason: 'reported', node: 'n2', timeMs: 20 }],
+  ["nodes: ['n1'],", { reason: 'lastStep', node: 'n1', timeMs: 50 }],
+  ['', { reason: 'unknown', timeMs: 50 }],
+])('selects an event for a missed deadline with { %s }', async (fields, expected) => {
+  const file = exampleAssignment
+    .replace("title: 'No convergence',", `$& ${fields}`)
+    .replace('expectProgress(3000)', 'expectProgress(55)');
+  const ticker =
+    "const tick = (node) => node.setTimer('t', 10); export default { onStart: tick, onTimer: tick, onRequest() {} };";
+  const failure = (await run(file, ticker))?.failure;
+  expect({ ...failure?.events[failure.cause?.index ?? -1], ...failure?.cause }).toMatchObject(expected);
+});
+
+it.each([
   ["'max', value }", "'max', value: 777 }", 'Validity violated'],
   ["'max', value }", "'max', value: '1' }", 'Wrong format'],
   ['node.output', 'node.outptu', 'xception'],

@@ -9,7 +9,13 @@ import {
 import type { HarnessText } from '../harness/text.js';
 import type { Checker, NodeRules, Step, Violation } from '../harness/types.js';
 import { type AssignmentLanguage, assignmentsText } from '../languages.js';
-import { ClusterApi, createViolationSchema, methodNames, toVisibleStep } from './cluster-api.js';
+import {
+  ClusterApi,
+  createViolationSchema,
+  methodNames,
+  toLateViolation,
+  toVisibleStep,
+} from './cluster-api.js';
 import {
   type Callback,
   type CourseDefinition,
@@ -51,7 +57,7 @@ export function loadCourseAssignment(
       ...test,
       run(cluster) {
         const limit = new DataLimit(assignmentsText[language].harness);
-        sandbox.onOutOfMemory = () => cluster.check(limit.explainOutOfMemory());
+        sandbox.onOutOfMemory = () => cluster.checkStep(limit.explainOutOfMemory());
         for (const node of cluster.nodes)
           for (const rules of [limit, ...(base.createTestRules?.(node, cluster.nodes) ?? [])])
             cluster.addRules(node, rules);
@@ -104,8 +110,9 @@ function createChecker(sandbox: AssignmentSandbox, create: Callback, nodes: read
   const violation = createViolationSchema(nodes);
   return {
     afterStep: (step) => sandbox.call('value', afterStep, violation, toVisibleStep(step)),
-    findPending: (running) => sandbox.call('value', findPending, violation, running),
-    afterRun: () => (afterRun === undefined ? null : sandbox.call('value', afterRun, violation)),
+    findPending: (running) => toLateViolation(sandbox.call('value', findPending, violation, running)),
+    afterRun: () =>
+      afterRun === undefined ? null : toLateViolation(sandbox.call('value', afterRun, violation)),
   };
 }
 

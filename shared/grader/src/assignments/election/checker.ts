@@ -1,7 +1,19 @@
 import { evictOldest } from '@quorate/protocols/core';
-import { getMajority } from '../common/rules.js';
-import type { Checker, Violation } from '../harness/types.js';
-import { type ElectionStep, type ElectionText, isFromLeader } from './rules.js';
+import { getMajority, listSends } from '../common/rules.js';
+import {
+  atStep,
+  type Cause,
+  type Causes,
+  first,
+  last,
+  outputs,
+  receives,
+  sends,
+  setsTimeout,
+  starts,
+} from '../harness/cause.js';
+import type { Checker, LateViolation, Violation } from '../harness/types.js';
+import { type ElectionStep, type ElectionText, isFromLeader, type TermMessage } from './rules.js';
 
 /** Maximum number of terms whose leader is remembered in a live cluster. */
 const maxTerms = 1_000;
@@ -16,20 +28,44 @@ type Candidacy = {
   readonly node: string;
   readonly term: number;
   readonly timeMs: number;
-  readonly hadHeartbeat: boolean;
+  readonly step: ElectionStep;
+  /** The leader of the preceding term, if it had one. */
+  readonly challenged: Leader | undefined;
+  /** What would have kept the node from starting this election. */
+  readonly mistake: 'leaderCandidate' | 'ignoredHeartbeat' | 'noHeartbeats';
   readonly voters: Set<string>;
+  /** The step in which the node received the deciding vote. */
+  victory: ElectionStep | null;
+  /** The first step in which a peer received the request and did not reply. */
+  ignored: ElectionStep | null;
 };
-type NodeRecord = { term: number; isLeader: boolean; lastHeartbeatMs: number; candidacy: Candidacy | null };
+type Leader = { readonly node: string; readonly sinceMs: number };
+type NodeRecord = {
+  term: number;
+  isLeader: boolean;
+  lastHeartbeatMs: number;
+  candidacy: Candidacy | null;
+  /** False once the node has restarted, or has learned of a later term or of a leader. */
+  isCandidate: boolean;
+  /** The last step that should have started a new election timeout. */
+  waitStart: ElectionStep | null;
+};
+type Diagnosis = Pick<LateViolation, 'explanation' | 'causes'>;
+
+export const sendsHeartbeat = (to?: string) => sends({ type: (type: string) => isFromLeader({ type }) }, to);
+export const requestsVotes = sends({ type: 'RequestVote' });
 
 /** Checks Election Safety, and explains why a cluster has no leader or no stable one. */
 export class ElectionChecker implements Checker<ElectionStep> {
-  private readonly leaders = new Map<number, string>();
+  private readonly leaders = new Map<number, Leader>();
+  /** Every election so far. A live cluster keeps none. */
+  private readonly candidacies: Candidacy[] = [];
   private readonly records = new Map<string, NodeRecord>();
   private lastVictory: Candidacy | null = null;
   /** The most recent election that challenged a leader, meaning that the preceding term had one. */
   private lastChallenge: Candidacy | null = null;
   /** The last time that a message from an outdated leader reset an election timer. */
-  private lastStaleReset: { node: string; leader: string; timeMs: number } | null = null;
+  private lastStaleReset: { node: string; leader: string; term: number; timeMs: number } | null = null;
   private lastElectionMs = 0;
   private lastLeaderTerm = 0;
   private nowMs = 0;
@@ -49,10 +85,10 @@ export class ElectionChecker implements Checker<ElectionStep> {
       if (action.kind === 'send') this.recordSend(record, step, action.message);
       if (action.kind !== 'output' || action.output.type !== 'leader') continue;
       const { term } = action.output;
-      const other = this.leaders.get(term) ?? node;
+      const other = this.leaders.get(term)?.node ?? node;
       if (other !== node)
         return { ...this.text.twoLeaders(other, node, term), nodes: [other, node], line: action.line };
-      this.leaders.set(term, node);
+      if (!this.leaders.has(term)) this.leaders.set(term, { node, sinceMs: timeMs });
       if (this.isLive) evictOldest(this.leaders, maxTerms);
       this.lastLeaderTerm = Math.max(this.lastLeaderTerm, term);
       record.term = term;
@@ -73,7 +109,7 @@ export class ElectionChecker implements Checker<ElectionStep> {
 
   /** Returns whether a node won the highest term that has had a leader. */
   leadsLatestTerm(node: string): boolean {
-    return this.leaders.get(this.lastLeaderTerm) === node;
+    return this.leaders.get(this.lastLeaderTerm)?.node === node;
   }
 
   /** Returns the given nodes that have become leader and have not stepped down, including stale leaders. */
@@ -86,49 +122,113 @@ export class ElectionChecker implements Checker<ElectionStep> {
     return this.listLeaders(nodes).find((node) => this.recordOf(node).term === this.getHighestTerm(nodes));
   }
 
-  findPending(nodes: readonly string[], nowMs = this.nowMs): Violation | null {
+  /** Describes the step after which a node should have timed out. */
+  findWaitStart(node: string): Cause {
+    const { waitStart } = this.recordOf(node);
+    return waitStart === null ? last('noTimeout', node, starts) : atStep('noTimeout', waitStart);
+  }
+
+  /** `sinceMs` is when the faults stopped. The earliest mistake since then is explained. */
+  findPending(
+    nodes: readonly string[],
+    nowMs = this.nowMs,
+    sinceMs = nowMs - candidacyMs,
+  ): LateViolation | null {
     if (this.findLeader(nodes) !== undefined) return null;
-    return { title: this.text.noLeader, explanation: this.explainNoLeader(nodes, nowMs), nodes };
+    return { title: this.text.noLeader, ...this.explainNoLeader(nodes, nowMs, sinceMs), nodes };
   }
 
   /**
    * Returns why these nodes have no stable leader, or null if they have a leader and no election has started
-   * recently.
+   * recently. `sinceMs` is when the faults stopped.
    */
-  findInstability(nodes: readonly string[], nowMs: number): Violation | null {
+  findInstability(nodes: readonly string[], nowMs: number, sinceMs: number): LateViolation | null {
     const { lastChallenge, text } = this;
-    const pending = this.findPending(nodes, nowMs);
-    if (pending === null && nowMs - this.lastElectionMs >= stableMs) return null;
+    const hasLeader = this.findLeader(nodes) !== undefined;
+    if (hasLeader && nowMs - this.lastElectionMs >= stableMs) return null;
     if (lastChallenge === null || nowMs - lastChallenge.timeMs > candidacyMs)
-      return (
-        pending ?? {
-          title: text.unstable,
-          explanation: text.splitVotes(nodes.join(', '), this.getHighestTerm(nodes)),
-          nodes,
-        }
-      );
-    const { node, term, hadHeartbeat } = lastChallenge;
-    const explain = hadHeartbeat ? text.ignoredHeartbeat : text.noHeartbeats;
-    return { title: text.unstable, explanation: explain(node, term), nodes: [node] };
+      return hasLeader
+        ? { title: text.unstable, ...this.explainSplitVotes(nodes, sinceMs), nodes }
+        : this.findPending(nodes, nowMs, sinceMs);
+    // A fault can justify a challenge to a leader that was elected before the faults stopped.
+    const { node, term, timeMs, step, mistake, challenged } =
+      this.findCandidacy(
+        sinceMs,
+        (each) => each.mistake === lastChallenge.mistake && (each.challenged?.sinceMs ?? -1) >= sinceMs,
+      ) ?? lastChallenge;
+    const election = atStep('extraElection', step, requestsVotes);
+    const silence = last('noHeartbeat', challenged?.node ?? null, {
+      ...sendsHeartbeat(node),
+      fromMs: challenged?.sinceMs ?? 0,
+      toMs: timeMs,
+    });
+    const victory = first(
+      'noReaction',
+      challenged?.node ?? null,
+      outputs({ type: 'leader', term: term - 1 }),
+    );
+    const causes: Causes = mistake === 'noHeartbeats' ? [silence, victory] : [election];
+    return { title: text.unstable, explanation: text[mistake](node, term), nodes: [node], causes };
   }
 
-  private explainNoLeader(nodes: readonly string[], nowMs: number): string {
+  private findCandidacy(sinceMs: number, matches: (candidacy: Candidacy) => boolean): Candidacy | undefined {
+    return this.candidacies.find((candidacy) => candidacy.timeMs >= sinceMs && matches(candidacy));
+  }
+
+  private explainNoLeader(nodes: readonly string[], nowMs: number, sinceMs: number): Diagnosis {
     const { lastVictory, lastStaleReset, text } = this;
     const isRecent = ({ timeMs }: { timeMs: number }) => nowMs - timeMs < candidacyMs;
-    if (lastVictory !== null && isRecent(lastVictory) && !this.leaders.has(lastVictory.term))
-      return text.unclaimedVictory(lastVictory.node, lastVictory.term);
-    const term = this.getHighestTerm(nodes);
+    const isUnclaimed = ({ term }: Candidacy) => !this.leaders.has(term);
+    if (lastVictory !== null && isRecent(lastVictory) && isUnclaimed(lastVictory)) {
+      const { node, term, victory } =
+        this.findCandidacy(sinceMs, (each) => each.victory !== null && isUnclaimed(each)) ?? lastVictory;
+      const cause =
+        victory === null
+          ? last('noReaction', node, receives({ term, voteGranted: true }))
+          : atStep('noReaction', victory);
+      return { explanation: text.unclaimedVictory(node, term), causes: [cause] };
+    }
     const candidacies = nodes.flatMap((node) => this.recordOf(node).candidacy ?? []).filter(isRecent);
-    if (candidacies.length === 0)
-      return lastStaleReset !== null && isRecent(lastStaleReset)
-        ? text.staleHeartbeat(lastStaleReset.node, lastStaleReset.leader)
-        : text.noCandidate(nodes.join(', '));
-    const isSplit = candidacies.filter((candidacy) => candidacy.term === term).length === nodes.length;
-    return (isSplit ? text.splitVotes : text.noVotes)(nodes.join(', '), term);
+    const highestTerm = this.getHighestTerm(nodes);
+    if (candidacies.filter(({ term }) => term === highestTerm).length === nodes.length)
+      return this.explainSplitVotes(nodes, sinceMs);
+    const [latest] = candidacies;
+    if (latest !== undefined) {
+      const { step, ignored } = this.findCandidacy(sinceMs, isUnclaimed) ?? latest;
+      const cause = ignored === null ? atStep('noSuccess', step) : atStep('noReaction', ignored);
+      return {
+        explanation: text.noVotes(nodes.join(', '), highestTerm),
+        causes: [cause],
+      };
+    }
+    if (lastStaleReset !== null && isRecent(lastStaleReset)) {
+      const { node, leader, term } = lastStaleReset;
+      const reset = {
+        ...receives({ term }, leader),
+        action: { kind: 'setTimer', name: 'election' },
+        fromMs: sinceMs,
+      };
+      return { explanation: text.staleHeartbeat(node, leader), causes: [first('extraReset', node, reset)] };
+    }
+    const idle = nodes.find((node) => !this.recordOf(node).isLeader);
+    const cause = idle === undefined ? last('noReaction', null, receives({})) : this.findWaitStart(idle);
+    return { explanation: text.noCandidate(nodes.join(', ')), causes: [cause] };
   }
 
-  private recordInput(record: NodeRecord, { node, input, actions, timeMs }: ElectionStep): void {
-    if (input.kind === 'start') record.isLeader = false;
+  private explainSplitVotes(nodes: readonly string[], sinceMs: number): Diagnosis {
+    const explanation = this.text.splitVotes(nodes.join(', '), this.getHighestTerm(nodes));
+    const split = this.findCandidacy(sinceMs, ({ term }) => !this.leaders.has(term));
+    if (split === undefined) return { explanation, causes: [last('noSuccess', null, requestsVotes)] };
+    return {
+      explanation,
+      causes: [atStep('timeoutChoice', split.step, setsTimeout), atStep('timeoutChoice', split.step)],
+    };
+  }
+
+  private recordInput(record: NodeRecord, step: ElectionStep): void {
+    const { node, input, actions, timeMs } = step;
+    if (input.kind === 'start')
+      Object.assign(record, { isLeader: false, isCandidate: false, waitStart: step });
     if (input.kind !== 'message') return;
     const { message, from } = input;
     if (isFromLeader(message)) record.lastHeartbeatMs = timeMs;
@@ -137,32 +237,48 @@ export class ElectionChecker implements Checker<ElectionStep> {
       message.term < record.term &&
       actions.some((action) => action.kind === 'setTimer' && action.name === 'election')
     )
-      this.lastStaleReset = { node, leader: from, timeMs };
+      this.lastStaleReset = { node, leader: from, term: message.term, timeMs };
+    const isFromCurrentLeader = isFromLeader(message) && message.term >= record.term;
+    if (isFromCurrentLeader || (record.isLeader && message.term > record.term)) record.waitStart = step;
+    if (isFromCurrentLeader || message.term > record.term) record.isCandidate = false;
     // A leader may disregard a vote request (§6). Its reply shows whether it did.
     if (message.term > record.term && message.type !== 'RequestVote') record.isLeader = false;
+    const rival = message.type === 'RequestVote' ? this.records.get(from)?.candidacy : null;
+    if (rival?.term === message.term && listSends(actions).length === 0) rival.ignored ??= step;
     const { candidacy } = record;
-    if (
-      message.voteGranted &&
-      message.term === candidacy?.term &&
-      candidacy.voters.add(from).size >= getMajority(this.nodes)
-    )
-      this.lastVictory = candidacy;
+    if (!message.voteGranted || message.term !== candidacy?.term) return;
+    if (candidacy.voters.add(from).size < getMajority(this.nodes)) return;
+    this.lastVictory = candidacy;
+    if (record.isCandidate) candidacy.victory ??= step;
   }
 
-  private recordSend(
-    record: NodeRecord,
-    { node, timeMs }: ElectionStep,
-    message: { type: string; term: number },
-  ): void {
+  private recordSend(record: NodeRecord, step: ElectionStep, message: TermMessage): void {
+    const { node, timeMs } = step;
     const { type, term } = message;
-    record.isLeader = isFromLeader(message) || (record.isLeader && term <= record.term);
+    const wasLeader = record.isLeader;
+    record.isLeader = isFromLeader(message) || (wasLeader && term <= record.term);
     record.term = Math.max(record.term, term);
     if (isFromLeader(message)) record.lastHeartbeatMs = timeMs;
+    if (isFromLeader(message) || message.voteGranted) record.waitStart = step;
     if (type !== 'RequestVote' || record.candidacy?.term === term) return;
     const hadHeartbeat = timeMs - record.lastHeartbeatMs < recentHeartbeatMs;
-    record.candidacy = { node, term, timeMs, hadHeartbeat, voters: new Set([node]) };
+    const mistake = wasLeader ? 'leaderCandidate' : hadHeartbeat ? 'ignoredHeartbeat' : 'noHeartbeats';
+    const challenged = this.leaders.get(term - 1);
+    const candidacy: Candidacy = {
+      node,
+      term,
+      timeMs,
+      step,
+      challenged,
+      mistake,
+      voters: new Set([node]),
+      victory: null,
+      ignored: null,
+    };
+    Object.assign(record, { candidacy, isCandidate: true, waitStart: step });
+    if (!this.isLive) this.candidacies.push(candidacy);
     this.lastElectionMs = timeMs;
-    if (this.leaders.has(term - 1)) this.lastChallenge = record.candidacy;
+    if (challenged !== undefined) this.lastChallenge = candidacy;
   }
 
   private getHighestTerm(nodes: readonly string[]): number {
@@ -175,6 +291,8 @@ export class ElectionChecker implements Checker<ElectionStep> {
       isLeader: false,
       lastHeartbeatMs: -Infinity,
       candidacy: null,
+      isCandidate: false,
+      waitStart: null,
     };
     this.records.set(node, record);
     return record;

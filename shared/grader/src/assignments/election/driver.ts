@@ -128,7 +128,8 @@ export class ElectionDriver<Message extends TermMessage = TermMessage> {
   /** Waits for a leader of the highest term, and returns it. */
   expectLeader(): string {
     const { cluster, elections } = this;
-    cluster.expectProgress(recoveryMs, () => elections.findPending(cluster.running, cluster.nowMs));
+    const sinceMs = cluster.nowMs;
+    cluster.expectProgress(recoveryMs, () => elections.findPending(cluster.running, cluster.nowMs, sinceMs));
     const leader = elections.findLeader(cluster.running);
     if (leader === undefined) throw new Error('nothing is pending, but there is no leader');
     return leader;
@@ -137,7 +138,8 @@ export class ElectionDriver<Message extends TermMessage = TermMessage> {
   /** Waits for a stable leader, and requires it to stay for `durationMs`. */
   expectStableLeader(durationMs = 0): void {
     const { cluster, elections } = this;
-    const findInstability = () => elections.findInstability(cluster.running, cluster.nowMs);
+    const sinceMs = cluster.nowMs;
+    const findInstability = () => elections.findInstability(cluster.running, cluster.nowMs, sinceMs);
     // A leader that is elected just before the deadline needs time to prove stable.
     cluster.expectProgress(recoveryMs + stableMs, findInstability);
     if (durationMs === 0) return;

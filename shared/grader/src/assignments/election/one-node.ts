@@ -2,6 +2,8 @@
 
 import { nextBoolean, nextInt, pickRandom, type RandomState, shuffled } from '@quorate/protocols/core';
 import { getMajority } from '../common/rules.js';
+import { first, last, outputs, setsTimeout, starts } from '../harness/cause.js';
+import { requestsVotes, sendsHeartbeat } from './checker.js';
 import type { TermMessage } from './rules.js';
 import type { ScriptedPeers } from './scripted-peers.js';
 
@@ -73,14 +75,18 @@ function expectWaitAfterLeading<Message extends TermMessage>(
   const { cluster, driver, node } = peers;
   const text = driver.electionText;
   let hasWaited = false;
+  let firstDeposedMs = Infinity;
   for (let attempt = 0; attempt < 16 && !hasWaited; attempt++) {
     peers.elect();
     cluster.runFor(nextInt(random, 900, 1_200));
     const message = refusal(peers.term + 1);
+    firstDeposedMs = Math.min(firstDeposedMs, cluster.nowMs + 1);
     peers.send(message);
     hasWaited = !cluster.runUntil(70, () => peers.candidacyTerm > message.term);
   }
-  peers.expect(0, () => hasWaited, text.earlyElection, text.missingResets.deposed(node));
+  peers.expect(0, () => hasWaited, text.earlyElection, text.missingResets.deposed(node), [
+    first('extraElection', node, { ...requestsVotes, fromMs: firstDeposedMs }),
+  ]);
 }
 
 /** Elects the node, sends it a message of a higher term, and requires it to start another election. */
@@ -93,11 +99,15 @@ export function deposeLeader<Message extends TermMessage>(
   // The short time ends before CheckQuorum acts. The long one outlasts a timer that is left from the candidacy.
   for (const durationMs of [20, 900])
     driver.runOptional(() => {
+      const startMs = cluster.nowMs;
       peers.elect();
       cluster.runFor(durationMs);
       const sinceMs = cluster.nowMs - 300;
       const isActive = () => peers.lastHeartbeatMs > sinceMs || !driver.isLeader(node);
-      peers.expect(2_000, isActive, text.unstable, text.silentLeader(node));
+      peers.expect(2_000, isActive, text.unstable, text.silentLeader(node), [
+        last('noRepeat', node, { ...sendsHeartbeat(), fromMs: startMs }),
+        last('noReaction', node, outputs({ type: 'leader' })),
+      ]);
       const message = create(peers.term + 1);
       peers.send(message);
       // A leader may disregard a vote request (§6).
@@ -123,7 +133,10 @@ export function runLongOutage<Message extends TermMessage>(peers: ScriptedPeers<
   for (let i = 0; i < 3 && timeouts.size === 1; i++) {
     peers.restart();
     const isFixed = measureTimeouts(1).every((timeoutMs) => timeouts.has(timeoutMs));
-    peers.expect(0, () => isFixed, text.constantTimeout, text.sampledOnce(node));
+    peers.expect(0, () => isFixed, text.constantTimeout, text.sampledOnce(node), [
+      last('timeoutChoice', node, { ...starts, ...setsTimeout }),
+      last('timeoutChoice', node, starts),
+    ]);
   }
   peers.elect();
 }

@@ -1,5 +1,7 @@
 import { pickRandom } from '@quorate/protocols/core';
 import { getMajority, listSends } from '../common/rules.js';
+import { type Causes, first, last, receives, setsTimeout } from '../harness/cause.js';
+import { requestsVotes } from './checker.js';
 import { type ElectionCluster, type ElectionDriver, recoveryMs } from './driver.js';
 import { type ElectionText, isFromLeader, type TermMessage } from './rules.js';
 import { stickinessMs } from './voter-rules.js';
@@ -71,23 +73,33 @@ export class ScriptedPeers<Message extends TermMessage = TermMessage> {
   }
 
   /** Fails the run with a liveness violation, unless `isDone` returns true within `maxMs`. */
-  expect(maxMs: number, isDone: () => boolean, title: string, explanation: string): void {
-    const violation = { title, explanation, nodes: [this.node] };
+  expect(maxMs: number, isDone: () => boolean, title: string, explanation: string, causes: Causes): void {
+    const violation = { title, explanation, nodes: [this.node], causes };
     this.cluster.expectProgress(maxMs, () => (isDone() ? null : violation));
   }
 
   /** Requires the node to start an election, while `disturb` is called at the rate of heartbeats. */
   expectCandidacy(situation: keyof ElectionText['missingTimeouts'], disturb?: () => void): void {
     const { node, text } = this;
+    const disturbance = { ...receives({}), fromMs: this.cluster.nowMs + 1 };
     const hasStarted = this.runUntilCandidacy(recoveryMs, disturb);
-    this.expect(0, () => hasStarted, text.noElection, text.missingTimeouts[situation](node));
+    const causes: Causes =
+      disturb === undefined
+        ? [this.driver.elections.findWaitStart(node)]
+        : [
+            first('extraReset', node, { ...disturbance, ...setsTimeout }),
+            first('extraReset', node, disturbance),
+          ];
+    this.expect(0, () => hasStarted, text.noElection, text.missingTimeouts[situation](node), causes);
   }
 
   /** Requires the messages that `send` repeats to keep the node from starting an election. */
   expectTimerResets(situation: keyof ElectionText['missingResets'], send: () => void): void {
     const { cluster, node, text } = this;
     const isEarly = this.runUntilCandidacy(1_200, send) && cluster.nowMs - this.lastResetMs <= repeatMs;
-    this.expect(0, () => !isEarly, text.earlyElection, text.missingResets[situation](node));
+    this.expect(0, () => !isEarly, text.earlyElection, text.missingResets[situation](node), [
+      last('extraElection', node, requestsVotes),
+    ]);
   }
 
   /** Waits until the node has no reason left to disregard a vote request, and has just become a candidate. */
@@ -103,7 +115,9 @@ export class ScriptedPeers<Message extends TermMessage = TermMessage> {
     const { candidacyTerm } = this;
     const refusalCount = cluster.nodes.length - getMajority(cluster.nodes);
     for (const [i, id] of ids.entries()) this.send(messages.vote(candidacyTerm, i >= refusalCount), id);
-    this.expect(200, () => driver.isLeader(node), text.noLeader, text.unclaimedVictory(node, candidacyTerm));
+    this.expect(200, () => driver.isLeader(node), text.noLeader, text.unclaimedVictory(node, candidacyTerm), [
+      last('noReaction', node, receives({ term: candidacyTerm, voteGranted: true })),
+    ]);
   }
 
   private runUntilCandidacy(maxMs: number, repeat?: () => void): boolean {

@@ -2,6 +2,8 @@ import { nextInt, shuffled } from '@quorate/protocols/core';
 import { getMajority, listSends } from '../common/rules.js';
 import { allowWork, longOutageMs } from '../common/workload.js';
 import { createTestFactory } from '../harness/assignment.js';
+import { last } from '../harness/cause.js';
+import { sendsHeartbeat } from './checker.js';
 import type { ElectionDriver } from './driver.js';
 import {
   runLongOutage,
@@ -94,7 +96,13 @@ function runAbsentFollower<Message extends TermMessage>(driver: ElectionDriver<M
   });
   driver.expectStableLeader();
   cluster.expectProgress(5_000, () =>
-    isContacted ? null : { ...electionText.abandoned(absent), nodes: [absent] },
+    isContacted
+      ? null
+      : {
+          ...electionText.abandoned(absent),
+          nodes: [absent],
+          causes: [last('noRepeat', null, sendsHeartbeat(absent))],
+        },
   );
   cluster.start();
 }

@@ -126,5 +126,7 @@ export const election = {
   noHeartbeats: (node: string, term: number) =>
     `Although there were no faults, ${node} started an election for term ${term}, because no heartbeat had reached it recently. The leader must set its \`heartbeat\` timer again each time that it fires.`,
   ignoredHeartbeat: (node: string, term: number) =>
-    `${node} started an election for term ${term} just after a heartbeat. A heartbeat must reset a follower’s \`election\` timer, and the leader must not start elections.`,
+    `${node} started an election for term ${term} just after a heartbeat. A heartbeat must reset a follower’s \`election\` timer, with a timeout of at least 150 ms.`,
+  leaderCandidate: (node: string, term: number) =>
+    `${node} was the leader, and started an election for term ${term} although there were no faults. A leader must not start elections: clear its \`election\` timer when it wins, or ignore that timer while it leads.`,
 };

@@ -9,6 +9,7 @@ import {
   sampleBroadcast,
   secondWithSlackMs,
 } from '../common/workload.js';
+import { first, last, receives, sends, starts } from '../harness/cause.js';
 import type { CallSite } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import { deadlineMs, type GossipCluster } from './formats.js';
@@ -19,8 +20,8 @@ type Text = AssignmentsText['gossip'];
 export function watchDigests(cluster: GossipCluster, text: Text): void {
   const createState = () => ({ digestMs: cluster.nowMs, receivedMs: new Map<string, number>() });
   const states = new Map<string, ReturnType<typeof createState>>();
-  const fail = (node: string, report: ViolationText, site?: CallSite) =>
-    cluster.check({ ...report, kind: 'liveness', nodes: [node], ...site });
+  const fail = (node: string, report: ViolationText, site: CallSite) =>
+    cluster.checkStep({ ...report, kind: 'liveness', nodes: [node], ...site });
   cluster.onStep(({ node, input, actions, timeMs }) => {
     const state = states.get(node) ?? createState();
     states.set(node, state);
@@ -43,7 +44,12 @@ export function watchDigests(cluster: GossipCluster, text: Text): void {
   const checkIntervals = () => {
     for (const [node, { digestMs }] of states)
       if (cluster.nowMs - digestMs > secondWithSlackMs && cluster.running.includes(node))
-        fail(node, text.noDigest(node));
+        cluster.check({
+          ...text.noDigest(node),
+          kind: 'liveness',
+          nodes: [node],
+          causes: [last('noRepeat', node, sends({ type: 'Digest' })), last('noTimeout', node, starts)],
+        });
     cluster.schedule(50, checkIntervals);
   };
   checkIntervals();
@@ -84,7 +90,9 @@ class ScriptedPeers {
     });
     cluster.expectProgress(deadlineMs, () => {
       const [id] = undelivered;
-      return id === undefined ? null : { ...this.text.notDelivered(node, quote(id)), nodes: [node] };
+      if (id === undefined) return null;
+      const cause = first('noReaction', node, receives({ items: [{ id }] }));
+      return { ...this.text.notDelivered(node, quote(id)), nodes: [node], causes: [cause] };
     });
     return items;
   }
@@ -99,7 +107,8 @@ class ScriptedPeers {
     cluster.expectProgress(secondWithSlackMs, () => {
       const [id] = lacking;
       if (id === undefined || missing.length - lacking.size >= count) return null;
-      return { ...this.text.unanswered(node, peer, quote(id)), nodes: [node, peer] };
+      const cause = last('noReaction', node, receives({ type: 'Digest' }, peer));
+      return { ...this.text.unanswered(node, peer, quote(id)), nodes: [node, peer], causes: [cause] };
     });
     return [...lacking];
   }
@@ -135,11 +144,14 @@ export function askEveryPeer(cluster: GossipCluster, text: Text): void {
   if (nextBoolean(cluster.random, 0.5)) cluster.request(node, sampleBroadcast(cluster.random));
   cluster.runUntil(60_000, allowWork(cluster, 500));
   asked.clear();
+  const cause = first('peerChoice', node, { ...sends({ type: 'Digest' }), fromMs: cluster.nowMs });
   // A uniform choice once per second misses a given peer with a probability below e^-25.
   const seconds = 25 * peers.length;
   cluster.expectProgress(1_000 * seconds, () => {
     const peer = peers.find((id) => !asked.has(id));
-    return peer === undefined ? null : { ...text.neverAsked(node, peer, seconds), nodes: [node, peer] };
+    return peer === undefined
+      ? null
+      : { ...text.neverAsked(node, peer, seconds), nodes: [node, peer], causes: [cause] };
   });
 }
 

@@ -15,9 +15,10 @@ export function createGossipAssignment({ gossip: text, broadcast, harness }: Ass
   const { notRepaired } = text;
   const options: BroadcastOptions<MessageOf<typeof formats>> = {
     text: broadcast,
-    causes: { notSent: notRepaired, lost: notRepaired, restarted: notRepaired },
+    advice: { notSent: notRepaired, lost: notRepaired, restarted: notRepaired },
     isDurable: false,
     listItems: (message) => (message.type === 'Gossip' ? message.items : []),
+    describeCarrier: (id) => ({ type: 'Gossip', items: [{ id }] }),
   };
   const titles = { ...harness.stages, ...text.tests };
   const test = createTestFactory(titles, (cluster: GossipCluster, script: Script, id) => {

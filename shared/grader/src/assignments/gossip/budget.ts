@@ -1,6 +1,7 @@
 import { nextInt, type RandomState } from '@quorate/protocols/core';
 import { listSends } from '../common/rules.js';
 import { sampleBroadcast } from '../common/workload.js';
+import { first, outputs } from '../harness/cause.js';
 import type { AssignmentsText } from '../languages.js';
 import { deadlineMs, type GossipCluster } from './formats.js';
 
@@ -51,9 +52,10 @@ export function runBudgetTest(cluster: GossipCluster, text: AssignmentsText['gos
   const latencyMs = [...timings.values()].reduce((sum, timing) => sum + timing.latencyMs, 0) / broadcasts;
   if (latencyMs > budget.latencyMs) {
     const slowest = [...timings.values()].reduce((a, b) => (b.latencyMs > a.latencyMs ? b : a));
-    const { origin, last } = slowest;
+    const { id, origin, last } = slowest;
     const report = text.tooSlow(Math.ceil(latencyMs), budget.latencyMs, origin, last, slowest.latencyMs);
-    cluster.check({ ...report, kind: 'liveness', nodes: [origin, last] });
+    const cause = first('lateDelivery', last, outputs({ id }));
+    cluster.check({ ...report, kind: 'liveness', nodes: [origin, last], causes: [cause] });
   }
   cluster.scores.push(
     {
@@ -80,7 +82,7 @@ function limitMessages(cluster: GossipCluster, text: AssignmentsText['gossip']) 
         sent.Gossip,
         sent.Digest,
       );
-      cluster.check({ ...report, kind: 'liveness', nodes: [node], line, callerLine });
+      cluster.checkStep({ ...report, kind: 'liveness', nodes: [node], line, callerLine });
     }
   });
   return sent;
@@ -88,10 +90,19 @@ function limitMessages(cluster: GossipCluster, text: AssignmentsText['gossip']) 
 
 /** Records, for each broadcast, the last node that has delivered it and how long that took. */
 function watchLatencies(cluster: GossipCluster) {
-  const timings = new Map<string, { origin: string; startMs: number; last: string; latencyMs: number }>();
+  const timings = new Map<
+    string,
+    { id: string; origin: string; startMs: number; last: string; latencyMs: number }
+  >();
   cluster.onStep(({ node, input, actions, timeMs }) => {
     if (input.kind === 'request')
-      timings.set(input.request.id, { origin: node, startMs: timeMs, last: node, latencyMs: 0 });
+      timings.set(input.request.id, {
+        id: input.request.id,
+        origin: node,
+        startMs: timeMs,
+        last: node,
+        latencyMs: 0,
+      });
     for (const { output } of actions.filter((action) => action.kind === 'output')) {
       const timing = timings.get(output.id);
       if (timing !== undefined)

@@ -57,6 +57,27 @@ export function describeExample(
     : text.reducedWithScript(spec.nodeCount, faultCount, scripted.join(', '));
 }
 
+/** Returns the index of the event that a failure's report selects: its cause, or else the violating step. */
+export function getFocusIndex({ cause, events }: Pick<Failure, 'cause' | 'events'>): number {
+  return cause?.index ?? events.length - 1;
+}
+
+/** Returns a failure's events up to the selected one, followed by the faults that affected that step's messages. */
+export function listEventsToFocus(failure: Pick<Failure, 'cause' | 'events'>): readonly RunEvent[] {
+  const focus = getFocusIndex(failure);
+  const end = failure.events.findIndex(
+    ({ kind }, i) => i > focus && !['drop', 'duplicate', 'delay'].includes(kind),
+  );
+  return end < 0 ? failure.events : failure.events.slice(0, end);
+}
+
+/** Says which earlier step caused a failure, and why. Returns null if the last event is itself the violation. */
+export function describeCause({ cause, events }: Failure, text: HarnessText): string | null {
+  const step = cause && events[cause.index];
+  if (cause === null || step?.kind !== 'step') return null;
+  return text.cause(Math.round(step.timeMs), describeEvent(step, text), text.causes[cause.reason](step.node));
+}
+
 /** Describes an error that occurred while a program was being loaded. */
 export function describeLoadError({ kind, message, line, logs }: ProgramError, text: HarnessText): Violation {
   return { ...text.programErrors[kind](text.program, message), nodes: [], line: line ?? undefined, logs };

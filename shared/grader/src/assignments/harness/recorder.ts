@@ -1,5 +1,6 @@
 import { type RandomState, seedRandom } from '@quorate/protocols/core';
 import type { Scheduler } from '@quorate/runtime/util';
+import type { CauseFinder } from './cause.js';
 import type { Fault, RunEvent, RunSpec } from './types.js';
 
 const maxRecordedEvents = 1_500;
@@ -8,6 +9,15 @@ const maxRecordedEvents = 1_500;
  * because each step includes a copy of the node's state, which can be large.
  */
 const maxRecordedLength = 20_000_000;
+/** Maximum number of events that are recorded after the one that `RecordingOptions.keeps`. */
+const maxLaterEvents = 500;
+
+export type RecordingOptions = {
+  /** Receives every step, including those that are later discarded. */
+  readonly finder?: CauseFinder;
+  /** The position of an event that must not be discarded. The recording ends soon after it. */
+  readonly keeps?: number;
+};
 
 /**
  * Records the events of a test run. It also lists the run's optional faults and requests, which may be
@@ -15,16 +25,18 @@ const maxRecordedLength = 20_000_000;
  */
 export class RunRecorder {
   readonly choices: string[] = [];
-  /** The most recent events. It stays empty unless `recordsEvents` is set. */
+  /** The most recent events. It stays empty if `recording` is null. */
   readonly events: RunEvent[] = [];
   eventCount = 0;
+  /** The number of events before `events`. */
+  omittedCount = 0;
   faultCount = 0;
   private recordedLength = 0;
   private readonly only: ReadonlySet<string> | null;
 
   constructor(
     readonly spec: RunSpec,
-    readonly recordsEvents: boolean,
+    private readonly recording: RecordingOptions | null,
     private readonly scheduler: Scheduler,
   ) {
     this.only = spec.only === null ? null : new Set(spec.only);
@@ -46,12 +58,18 @@ export class RunRecorder {
   }
 
   add(event: RunEvent): void {
-    this.eventCount += 1;
-    if (!this.recordsEvents) return;
+    const index = this.eventCount++;
+    if (this.recording === null) return;
+    const { finder, keeps = Infinity } = this.recording;
+    if (event.kind === 'step') finder?.add(event, index);
+    if (index > keeps && (index > keeps + maxLaterEvents || this.recordedLength > maxRecordedLength)) return;
     this.events.push(event);
     this.recordedLength += JSON.stringify(event).length;
-    while (this.events.length > maxRecordedEvents || this.recordedLength > maxRecordedLength)
+    if (index > keeps) return;
+    while (this.events.length > maxRecordedEvents || this.recordedLength > maxRecordedLength) {
       this.recordedLength -= JSON.stringify(this.events.shift()).length;
+      this.omittedCount += 1;
+    }
   }
 
   addFault(fault: Fault): void {

@@ -14,9 +14,15 @@ import {
   type TestOptions,
 } from '../index.js';
 import { createTester } from '../test/assignment-suite.js';
+import { first, receives, starts } from './cause.js';
 import type { TestCluster } from './test-cluster.js';
 
-const violation = { title: 'Violated', explanation: '', nodes: [] };
+const violation = {
+  title: 'Violated',
+  explanation: '',
+  nodes: [],
+  causes: [first('noReaction', 'n2', starts)],
+} as const;
 const heartbeats = `const beat = (node) => { node.broadcast({ type: 'Beat' }); node.setTimer('beat', 100); };
   export default { onStart: beat, onTimer: beat, onMessage() {} };`;
 const emptyTest: AssignmentTest = { id: 'test', title: '', runs: 1, nodeCounts: [3], run: () => undefined };
@@ -143,6 +149,29 @@ it('shrinks a failure under random faults, and replays it from a link', async ()
     encodeReplayFragment({ assignment: 'beats', source: '', spec: failure.spec }),
   );
   expect(link && (await tester.replay(link.spec)).failure).toEqual(failure);
+});
+
+it('records the events around a cause that is far from the end of a long run', async () => {
+  const cause = first('noReaction', 'n2', { ...receives({ type: 'Beat' }), fromMs: 20_000 });
+  const run = (cluster: TestCluster) => {
+    cluster.start();
+    cluster.expectProgress(60_000, () => ({ ...violation, causes: [cause] }));
+  };
+  const { failure } = (await runTest({ run })).result;
+  expect(failure?.events[failure.cause?.index ?? -1]).toMatchObject({
+    node: 'n2',
+    timeMs: expect.closeTo(20_000, -2),
+  });
+  expect(failure?.omittedEventCount).toBeGreaterThan(0);
+  expect(failure?.omittedLaterCount).toBeGreaterThan(0);
+});
+
+it('says so if no step matches the cause of a failure', async () => {
+  const run = (cluster: TestCluster) => {
+    cluster.start();
+    cluster.check({ ...violation, causes: [first('noReaction', 'n2', receives({ type: 'Other' }))] });
+  };
+  expect((await runTest({ run })).result.failure?.cause).toEqual({ index: 2, reason: 'unknown' });
 });
 
 it('stops a flood of messages in which no time passes', async () => {

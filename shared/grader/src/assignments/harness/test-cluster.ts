@@ -11,13 +11,15 @@ import {
   type Tagged,
 } from '../../sdk/index.js';
 import { RunBudget } from './budget.js';
+import type { Causes } from './cause.js';
 import { checkFormats, type Formats, type MessageOf, type RequestOf, type StepOf } from './formats.js';
 import { TestNetwork } from './network.js';
-import { RunRecorder } from './recorder.js';
+import { type RecordingOptions, RunRecorder } from './recorder.js';
 import type { HarnessText } from './text.js';
 import type {
   Checker,
   Envelope,
+  LateViolation,
   NodeRules,
   RunSpec,
   Score,
@@ -50,7 +52,8 @@ export type TestClusterOptions<F extends Formats> = {
   readonly sandboxes: readonly Sandbox[];
   /** A separate sandbox for checking the invariants that the user's program defines, or null to skip them. */
   readonly invariantSandbox: Sandbox | null;
-  readonly recordsEvents: boolean;
+  /** Null if the run's events are only counted. */
+  readonly recording: RecordingOptions | null;
   readonly text: HarnessText;
 };
 
@@ -60,6 +63,8 @@ export class RunFailed extends Error {
 
   constructor(
     readonly violation: Violation,
+    /** Null if the current step is itself the violation. */
+    readonly causes: Causes | null,
     readonly stall: Stall | null = null,
   ) {
     super(`${violation.title}: ${violation.explanation}`);
@@ -120,11 +125,11 @@ export class TestCluster<F extends Formats = Formats> {
   private optionalCount = 0;
 
   constructor(private readonly options: TestClusterOptions<F>) {
-    const { specification, spec, sandboxes, recordsEvents } = options;
+    const { specification, spec, sandboxes, recording } = options;
     this.nodes = listNodeIds(spec.nodeCount);
     this.budget = new RunBudget([...sandboxes, options.invariantSandbox], spec.nodeCount);
     this.random = seedRandom(spec.seed, spec.test);
-    this.recorder = new RunRecorder(spec, recordsEvents, this.scheduler);
+    this.recorder = new RunRecorder(spec, recording, this.scheduler);
     this.network = new TestNetwork(this.scheduler, this.recorder);
     this.checker = specification.createChecker(this.nodes, false);
     for (const [i, id] of this.nodes.entries()) {
@@ -300,12 +305,21 @@ export class TestCluster<F extends Formats = Formats> {
   expectProgress(maxMs: number, findPending = () => this.checker.findPending(this.running)): void {
     this.runUntil(maxMs, () => findPending() === null);
     const pending = findPending();
-    if (pending !== null) throw new RunFailed(pending, this.describeStall());
+    if (pending === null) return;
+    const { causes, ...violation } = pending;
+    throw new RunFailed(violation, causes, this.describeStall());
   }
 
-  /** Ends the run if `violation` is not null. */
-  check(violation: Violation | null | undefined): void {
-    if (violation) throw new RunFailed(violation);
+  /** Ends the run at a violation that an earlier step caused, unless it is null. */
+  check(found: LateViolation | null | undefined): void {
+    if (!found) return;
+    const { causes, ...violation } = found;
+    throw new RunFailed(violation, causes);
+  }
+
+  /** Ends the run at a violation by the current step, unless it is null. It is for a step's listeners. */
+  checkStep(violation: Violation | null): void {
+    if (violation !== null) throw new RunFailed(violation, null);
   }
 
   /**
@@ -317,7 +331,7 @@ export class TestCluster<F extends Formats = Formats> {
   }
 
   private checkError(violation: Violation | null): void {
-    this.check(violation && { ...violation, kind: 'error' });
+    this.checkStep(violation && { ...violation, kind: 'error' });
   }
 
   private node(id: string): TestNode {
@@ -364,8 +378,8 @@ export class TestCluster<F extends Formats = Formats> {
     if (excess !== null) this.checkError({ ...text[excess](this.nowMs), nodes: [node.id] });
     this.checkError(checkFormats(specification.formats, step, text));
     const validated = step as Step as StepOf<F>;
-    for (const rules of this.rules.get(node.id) ?? []) this.check(rules.afterStep(validated));
-    this.check(this.checker.afterStep(validated));
+    for (const rules of this.rules.get(node.id) ?? []) this.checkStep(rules.afterStep(validated));
+    this.checkStep(this.checker.afterStep(validated));
     for (const listener of this.sendListeners) listener(validated);
     for (const action of validated.actions) this.perform(node, action);
     for (const listener of this.listeners) listener(validated);
@@ -379,22 +393,22 @@ export class TestCluster<F extends Formats = Formats> {
     const clockMs = this.nowMs + clockOffsetMs;
     const start = () => {
       const peers = this.nodes.filter((other) => other !== id);
-      const recordsLines = this.options.recordsEvents;
+      const recordsLines = this.options.recording !== null;
       return sandbox.start({ id, peers, durable, seed: nextUint32(random), recordsLines }, clockMs);
     };
     const result = input.kind === 'start' ? start() : sandbox.handle(input, clockMs);
     const effectCount = result.actions.filter(({ kind }) => kind !== 'log').length;
     this.budget.usage.actions += effectCount;
     // Only a replay formats logs. That work must not end it earlier than the run that it repeats.
-    if (this.options.recordsEvents && effectCount < result.actions.length) return result;
+    if (this.options.recording !== null && effectCount < result.actions.length) return result;
     this.budget.usage.fuel += sandbox.usage.fuel - fuel;
     this.budget.usage.characters += sandbox.usage.characters - characters;
     return result;
   }
 
   private inspect(node: TestNode): NodeState | null {
-    const { recordsEvents, invariantSandbox } = this.options;
-    if (recordsEvents || invariantSandbox !== null) node.state = node.sandbox.inspect();
+    const { recording, invariantSandbox } = this.options;
+    if (recording !== null || invariantSandbox !== null) node.state = node.sandbox.inspect();
     return node.state;
   }
 
@@ -405,7 +419,7 @@ export class TestCluster<F extends Formats = Formats> {
       isRunning && state !== null ? [{ id, ...state }] : [],
     );
     const name = invariantSandbox.findViolatedInvariant(states);
-    if (name !== null) this.check({ ...text.ownInvariant(name, node), nodes: [node] });
+    if (name !== null) this.checkStep({ ...text.ownInvariant(name, node), nodes: [node] });
   }
 
   private perform(node: TestNode, action: NodeAction<MessageOf<F>>): void {

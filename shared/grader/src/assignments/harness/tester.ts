@@ -2,6 +2,8 @@ import { nextUint32, type RandomState, seedRandom } from '@quorate/protocols/cor
 import { minimiseFailingInput } from '@quorate/runtime/util';
 import { compileProgram, type Engine, Sandbox } from '../../sdk/index.js';
 import type { Assignment, AssignmentTest } from './assignment.js';
+import { CauseFinder, last, type Match } from './cause.js';
+import type { RecordingOptions } from './recorder.js';
 import { RunFailed, SituationMissed, TestCluster } from './test-cluster.js';
 import type { HarnessText } from './text.js';
 import type { Failure, Recording, RunSpec, Score } from './types.js';
@@ -91,9 +93,9 @@ export class Tester {
       const spec = sequence.next();
       // Once all retries have missed, further retries would only make the test slow.
       const retries = bySize.get(spec.nodeCount)?.missed ? 0 : maxRetries;
-      let outcome = this.run(test, spec, false);
+      let outcome = this.run(test, spec, null);
       for (let i = 0; i < retries && outcome.missed !== null; i++)
-        outcome = this.run(test, sequence.retry(spec), false);
+        outcome = this.run(test, sequence.retry(spec), null);
       const { cluster, failed, missed } = outcome;
       if (failed !== null) {
         onProgress?.({ run, runs, isShrinking: true });
@@ -133,11 +135,25 @@ export class Tester {
   }
 
   private record(test: AssignmentTest, spec: RunSpec): Recording {
-    const { cluster, failed, missed } = this.run(test, spec, true);
-    return { ...describeRun(cluster), failure: failed && toFailure({ cluster, failed }), missed };
+    const { cluster, failed, missed } = this.run(test, spec, {});
+    if (failed === null) return { ...describeRun(cluster), failure: null, missed };
+    const match = this.findCause(test, { cluster, failed });
+    const isComplete = match === null || cluster.recorder.omittedCount === 0;
+    const shown = isComplete ? cluster : this.run(test, spec, { keeps: match.index }).cluster;
+    return { ...describeRun(shown), failure: toFailure({ cluster: shown, failed }, match), missed };
   }
 
-  private run(test: AssignmentTest, spec: RunSpec, recordsEvents: boolean): Run {
+  /** Finds the step that caused a recorded failure. It repeats the run if the recording lacks the earlier steps. */
+  private findCause(test: AssignmentTest, { cluster, failed }: FailedRun): Match | null {
+    if (failed.causes === null) return null;
+    const { spec, events, omittedCount } = cluster.recorder;
+    const finder = new CauseFinder([...failed.causes, last('unknown', null, {})]);
+    if (omittedCount > 0) this.run(test, spec, { finder });
+    else for (const [index, event] of events.entries()) if (event.kind === 'step') finder.add(event, index);
+    return finder.match;
+  }
+
+  private run(test: AssignmentTest, spec: RunSpec, recording: RecordingOptions | null): Run {
     const { assignment, text } = this.options;
     const { sandboxes, invariantSandbox } = this;
     const cluster = new TestCluster({
@@ -145,7 +161,7 @@ export class Tester {
       spec,
       sandboxes,
       invariantSandbox,
-      recordsEvents,
+      recording,
       text,
     });
     try {
@@ -170,7 +186,7 @@ export class Tester {
     const startFuel = getFuel() - original.cluster.budget.usage.fuel;
     const attempt = (spec: RunSpec, maxFuel: number) => {
       if (getFuel() - startFuel > maxFuel) return null;
-      const { cluster, failed } = this.run(test, spec, false);
+      const { cluster, failed } = this.run(test, spec, null);
       return failed?.violation.title === original.failed.violation.title ? cluster.recorder : null;
     };
     let best = original.cluster.recorder;
@@ -198,14 +214,30 @@ function drive(test: AssignmentTest, cluster: TestCluster): string | null {
 }
 
 function describeRun({ recorder, scripted }: TestCluster) {
-  const { spec, events, eventCount, faultCount } = recorder;
-  const omittedEventCount = eventCount - events.length;
-  return { spec, scriptedNodes: [...scripted.keys()], events, omittedEventCount, faultCount };
+  const { spec, events, eventCount, omittedCount, faultCount } = recorder;
+  return {
+    spec,
+    scriptedNodes: [...scripted.keys()],
+    events,
+    omittedEventCount: omittedCount,
+    omittedLaterCount: eventCount - omittedCount - events.length,
+    faultCount,
+  };
 }
 
-function toFailure({ cluster, failed: { violation, stall } }: FailedRun): Failure {
-  const kind = violation.kind ?? (stall === null ? 'safety' : 'liveness');
-  return { ...describeRun(cluster), kind, violation, stall };
+function toFailure(
+  { cluster, failed: { violation, stall } }: FailedRun,
+  match: Match | null = null,
+): Failure {
+  const run = describeRun(cluster);
+  const site = match?.call && { line: match.call.line, callerLine: match.call.callerLine };
+  return {
+    ...run,
+    kind: violation.kind ?? (stall === null ? 'safety' : 'liveness'),
+    violation: { ...violation, ...site },
+    stall,
+    cause: match && { index: match.index - run.omittedEventCount, reason: match.reason },
+  };
 }
 
 function average(scores: readonly Score[]): Score[] {

@@ -35,7 +35,7 @@ export const harness: HarnessText = {
   },
   flood: (timeMs) => ({
     title: '메시지 폭주',
-    explanation: `한 번의 실행에 허용된 메시지와 타이머를 ${timeMs} ms 만에 모두 썼습니다. 끝없이 서로를 유발하는 메시지나 너무 짧은 타이머가 있는지 확인하세요.`,
+    explanation: `한 번의 실행에 허용된 메시지와 타이머를 ${timeMs} ms 만에 모두 썼습니다. 노드끼리 메시지를 끝없이 주고받지 않는지, 타이머가 너무 짧지 않은지 확인하세요.`,
   }),
   nodeFlood: (node) => ({
     title: '처리량 한도 초과',
@@ -48,7 +48,7 @@ export const harness: HarnessText = {
   }),
   tooMuchWork: (timeMs) => ({
     title: '연산량 초과',
-    explanation: `한 번의 실행에 허용된 연산량을 ${timeMs} ms 만에 모두 썼습니다. 느린 핸들러나 끝없이 서로를 유발하는 메시지가 있는지 확인하세요.`,
+    explanation: `한 번의 실행에 허용된 연산량을 ${timeMs} ms 만에 모두 썼습니다. 핸들러가 너무 느리지 않은지, 노드끼리 메시지를 끝없이 주고받지 않는지 확인하세요.`,
   }),
   largeStep: (node, limit) => ({
     title: '데이터 한도 초과',
@@ -78,7 +78,28 @@ export const harness: HarnessText = {
   reduced: (nodes, faults) =>
     `찾아낸 가장 작은 반례: 노드 ${nodes}개, 장애 ${faults === 0 ? '없음' : `${faults}건`}.`,
   reducedWithScript: (nodes, faults, scripted) =>
-    `찾아낸 가장 작은 반례: 노드 ${nodes}개${faults === 0 ? '' : `, 장애 ${faults}건`}. ${scripted}의 메시지는 테스트가 조종합니다.`,
+    `찾아낸 가장 작은 반례: 노드 ${nodes}개${faults === 0 ? '' : `, 장애 ${faults}건`}. ${scripted}의 메시지는 테스트가 대신 보냅니다.`,
+  cause: (timeMs, event, reason) => `${timeMs} ms의 이벤트(${event})를 보세요. ${reason}`,
+  causes: {
+    extraElection: (node) => `여기서 ${node} 노드가 불필요한 선거를 처음으로 시작합니다.`,
+    extraMessage: (node) => `여기서 ${node} 노드가 보내면 안 되는 메시지를 처음으로 보냅니다.`,
+    extraReset: (node) => `${node} 노드는 이런 이벤트에서 타임아웃을 뒤로 미루면 안 됩니다.`,
+    partialSend: (node) => `여기서 ${node} 노드가 메시지를 일부 노드에만 보냅니다.`,
+    peerChoice: (node) => `여기서 ${node} 노드가 보낼 상대를 고르는데, 끝까지 뽑히지 않는 노드가 있습니다.`,
+    timeoutChoice: (node) => `여기서 ${node} 노드가 길이가 잘못된 타임아웃을 시작합니다.`,
+    stoppedTimer: (node) => `이 이벤트가 끝난 뒤 ${node} 노드에는 돌고 있는 타이머가 없습니다.`,
+    noReaction: (node) => `${node} 노드는 이때 해야 할 일을 끝내 하지 않았습니다.`,
+    noTimeout: (node) => `이 이벤트 뒤에 ${node} 노드에서 타임아웃이 일어나야 했지만 일어나지 않았습니다.`,
+    noRepeat: (node) => `${node} 노드는 여기서 메시지를 보낸 뒤, 제때 다시 보내지 않았습니다.`,
+    noHeartbeat: (node) =>
+      `${node} 노드는 여기서 하트비트를 보낸 뒤, 선거가 시작될 때까지 다음 하트비트를 보내지 않았습니다.`,
+    noAnswer: (node) => `${node} 노드의 마지막 시도이며, 응답을 충분히 받지 못했습니다.`,
+    noSuccess: (node) => `여기서 ${node} 노드가 선거를 시작하지만 표를 충분히 받지 못합니다.`,
+    lateDelivery: (node) => `가장 오래 걸린 항목을 ${node} 노드가 이때야 전달합니다.`,
+    reported: (node) => `테스트가 ${node} 노드의 이 이벤트를 원인으로 지목했습니다.`,
+    lastStep: (node) => `${node} 노드의 마지막 이벤트입니다. 원인은 더 앞에 있을 수도 있습니다.`,
+    unknown: () => '이 실행의 마지막 이벤트입니다. 어느 이벤트가 원인인지는 테스트가 알려 주지 않았습니다.',
+  },
   events: {
     start: (node) => `${node} 시작`,
     restart: (node) => `${node} 재시작`,
@@ -86,7 +107,7 @@ export const harness: HarnessText = {
     timer: (node, name) => `${node}: ${name} 타이머 만료`,
     request: (node, type) => `${node}: 클라이언트의 ${type} 요청 수신`,
     crash: (node) => `${node} 다운`,
-    partition: (side) => `파티션 발생: ${side} 분리`,
+    partition: (side) => `파티션 발생: ${side} 노드가 나머지와 끊김`,
     heal: '파티션 복구',
     earlyTimeout: (node, name) => `테스트가 ${node}의 ${name} 타이머를 앞당김`,
     drop: (type, from, to) => `${from} → ${to} ${type} 유실`,

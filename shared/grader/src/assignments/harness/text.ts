@@ -80,6 +80,28 @@ export const harness = {
     `Smallest example found: ${count(nodes, 'node')} and ${faults === 0 ? 'no faults' : count(faults, 'fault')}.`,
   reducedWithScript: (nodes: number, faults: number, scripted: string) =>
     `Smallest example found: ${count(nodes, 'node')}${faults === 0 ? '' : ` and ${count(faults, 'fault')}`}. The test controls the messages from ${scripted}.`,
+  cause: (timeMs: number, event: string, reason: string) => `Look at ${timeMs} ms, when ${event}. ${reason}`,
+  causes: {
+    extraElection: (node: string) => `There ${node} starts the first election that should not have happened.`,
+    extraMessage: (node: string) => `There ${node} sends the first message that it should not have sent.`,
+    extraReset: (node: string) => `It is the first event that must not postpone the timeout of ${node}.`,
+    partialSend: (node: string) => `There ${node} sends the message, but not to every node.`,
+    peerChoice: (node: string) => `There ${node} chooses a peer, and it never chooses the missing one.`,
+    timeoutChoice: (node: string) => `There ${node} starts the timeout that has the wrong length.`,
+    stoppedTimer: (node: string) => `After that event, ${node} has no timer running.`,
+    noReaction: (node: string) => `${node} should have acted on that event, but never did.`,
+    noTimeout: (node: string) => `${node} should have timed out after that event, but did not.`,
+    noRepeat: (node: string) => `There ${node} sends the message, and then does not send it again in time.`,
+    noHeartbeat: (node: string) =>
+      `There ${node} sends its last heartbeat before the election. The next one was missing.`,
+    noAnswer: (node: string) => `There ${node} makes its last attempt, which gets too few answers.`,
+    noSuccess: (node: string) => `There ${node} starts an election, which gets too few votes.`,
+    lateDelivery: (node: string) => `Only then does ${node} deliver the slowest item.`,
+    reported: (node: string) => `The test names that step of ${node} as the cause.`,
+    lastStep: (node: string) => `It is the last step of ${node}. The cause may be earlier.`,
+    unknown: (_node: string) =>
+      'It is the last step of the run. The test does not say which step is the cause.',
+  },
   events: {
     start: (node: string) => `${node} starts`,
     restart: (node: string) => `${node} restarts`,

@@ -1,4 +1,5 @@
 import type { LogAction, NodeAction, NodeInput, NodeState, Tagged } from '../../sdk/index.js';
+import type { CauseReason, Causes } from './cause.js';
 
 /** One call of a handler, as seen from outside the node. Checkers see nothing else. */
 export type Step<Message = Tagged, Body extends Tagged = Tagged, Output = Tagged> = {
@@ -30,6 +31,9 @@ export type Violation = CallSite & {
   readonly logs?: readonly LogAction[];
 };
 
+/** A violation that is found after the step that caused it, such as a missed deadline. */
+export type LateViolation = Violation & { readonly causes: Causes };
+
 /** A measurement of one run, such as messages per broadcast. */
 export type Score = { readonly label: string; readonly value: number; readonly builtIn?: number };
 
@@ -45,9 +49,9 @@ export interface Checker<S = Step> {
    * is none. The result is reported as a liveness violation if it persists long after the faults have
    * stopped.
    */
-  findPending(nodes: readonly string[]): Violation | null;
+  findPending(nodes: readonly string[]): LateViolation | null;
   /** Checks a property of the whole history, such as linearizability. */
-  afterRun?(): Violation | null;
+  afterRun?(): LateViolation | null;
 }
 
 /**
@@ -124,14 +128,19 @@ export type Failure = {
   readonly stall: Stall | null;
   /** The nodes that the test plays itself, such as Byzantine nodes. They have no steps. */
   readonly scriptedNodes: readonly string[];
-  /** The last events of the run. */
+  /** The last events of the run, or those around its cause. */
   readonly events: readonly RunEvent[];
+  /** The number of events before `events`. */
   readonly omittedEventCount: number;
+  /** The number of events after `events`. */
+  readonly omittedLaterCount: number;
+  /** The step in `events` that caused a `LateViolation`. It is null if the last event is itself the violation. */
+  readonly cause: { readonly index: number; readonly reason: CauseReason } | null;
   readonly faultCount: number;
 };
 
 /** The replay of a run, whatever its verdict. */
-export type Recording = Omit<Failure, 'kind' | 'violation' | 'stall'> & {
+export type Recording = Omit<Failure, 'kind' | 'violation' | 'stall' | 'cause'> & {
   readonly failure: Failure | null;
   /** Why the run missed its test's situation, or null if it did not. */
   readonly missed: string | null;

@@ -6,6 +6,7 @@
 import { nextBoolean, nextInt, pickRandom, type RandomState, shuffled } from '@quorate/protocols/core';
 import { listSends } from '../common/rules.js';
 import { allowWork, longOutageMs } from '../common/workload.js';
+import { last, receives } from '../harness/cause.js';
 import type { AssignmentsText } from '../languages.js';
 import { type PaxosCluster, replyTypes } from './formats.js';
 import { deadlineMs } from './schedules.js';
@@ -235,7 +236,11 @@ class Driver {
     cluster.expectProgress(deadlineMs, () =>
       isGranted() || isOvertaken()
         ? null
-        : { ...this.text.notGranted(peers.node, type, ballot, replyTypes[type]), nodes: [peers.node] },
+        : {
+            ...this.text.notGranted(peers.node, type, ballot, replyTypes[type]),
+            nodes: [peers.node],
+            causes: [last('noReaction', peers.node, receives(message, from))],
+          },
     );
     if (isGranted()) this.reactionMs = Math.max(this.reactionMs, cluster.nowMs - arrivalMs);
   }

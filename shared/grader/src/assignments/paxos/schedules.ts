@@ -3,6 +3,7 @@
 import { nextBoolean, nextInt, pickRandom, shuffled } from '@quorate/protocols/core';
 import { getMajority, listSends } from '../common/rules.js';
 import { allowWork, expectCompletion, longOutageMs, sampleTexts, sampleValues } from '../common/workload.js';
+import { first, outputs, receivesRequest, setsTimeout } from '../harness/cause.js';
 import { type RandomFaultKind, runWithFaults } from '../harness/nemesis.js';
 import type { Envelope } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
@@ -55,6 +56,7 @@ export function proposeWithoutFaults(
       title: text.termination,
       explanation: text.notAnnounced(proposer, node),
       nodes: [proposer, node],
+      causes: [first('noReaction', proposer, outputs({ type: 'decide' }))],
     };
   });
 }
@@ -119,9 +121,14 @@ export function isolateProposers(cluster: PaxosCluster, text: AssignmentsText['p
   cluster.start();
   for (const node of nodes) propose(node);
   cluster.runUntil(longOutageMs, allowWork(cluster, 12_000));
-  const [first = [], ...others] = [...retryTimes.values()].map((times) => [...times].slice(0, 20));
-  if (first.length === 20 && others.every((times) => times.join() === first.join()))
-    cluster.check({ ...text.fixedTimeout, kind: 'liveness', nodes });
+  const [earliest = [], ...others] = [...retryTimes.values()].map((times) => [...times].slice(0, 20));
+  if (earliest.length === 20 && others.every((times) => times.join() === earliest.join())) {
+    const causes = [
+      first('timeoutChoice', null, setsTimeout),
+      first('timeoutChoice', null, receivesRequest()),
+    ] as const;
+    cluster.check({ ...text.fixedTimeout, kind: 'liveness', nodes, causes });
+  }
   network.route = ({ message }) => (message.type === 'Accept' ? 'drop' : 'deliver');
   cluster.runUntil(deadlineMs, allowWork(cluster, 2_000));
   expectDecisions(cluster, propose);

@@ -1,6 +1,16 @@
 import { quote, type ViolationText } from '../common/rules.js';
+import {
+  type Causes,
+  first,
+  last,
+  outputs,
+  receives,
+  receivesRequest,
+  type StepPattern,
+  sends,
+} from '../harness/cause.js';
 import { formatValue } from '../harness/describe.js';
-import type { Checker, Violation } from '../harness/types.js';
+import type { Checker, LateViolation, Violation } from '../harness/types.js';
 import {
   formatMessage,
   highWatermark,
@@ -13,7 +23,17 @@ import { ReplicaLog } from './replica-log.js';
 import type { PbftText } from './text.js';
 import { findFirst, type ReplicaGroup } from './validator.js';
 
-type Report = ViolationText | null;
+type Report = (ViolationText & { readonly causes: Causes }) | null;
+
+/** Adds the cause of a missing step: the last of the steps that together required it. */
+function blame(report: ViolationText, { node }: ReplicaLog, ...patterns: StepPattern[]): Report {
+  return { ...report, causes: [last('noReaction', node, ...patterns)] };
+}
+
+/** Describes the steps in which a replica receives or sends such a message. Its own messages count once sent. */
+function handles(message: object): StepPattern[] {
+  return [receives(message), sends(message)];
+}
 
 /** Checks that the replicas execute the same operations, and finds the steps that a replica has yet to take. */
 export class PbftChecker implements Checker<PbftStep> {
@@ -54,7 +74,7 @@ export class PbftChecker implements Checker<PbftStep> {
     });
   }
 
-  findPending(nodes: readonly string[]): Violation | null {
+  findPending(nodes: readonly string[]): LateViolation | null {
     return findFirst(nodes, (node) => {
       if (!this.missing.has(node)) this.missing.set(node, findMissingStep(this.logOf(node), this.text));
       const report = this.missing.get(node);
@@ -63,12 +83,20 @@ export class PbftChecker implements Checker<PbftStep> {
   }
 
   /** Finds a request that none of these replicas has executed. Without state transfer, some may never catch up. */
-  findUnexecuted(nodes: readonly string[]): Violation | null {
+  findUnexecuted(nodes: readonly string[]): LateViolation | null {
     const logs = nodes.map((node) => this.logOf(node));
     const request = logs
       .flatMap((log) => log.listOwn('Request'))
       .find(({ id }) => !logs.some(({ executed }) => executed.has(id)))?.message;
-    return request ? { ...this.text.noProgress(request.signer, quote(request.operation)), nodes } : null;
+    if (request === undefined) return null;
+    const cause = last(
+      'noTimeout',
+      request.signer,
+      sends(request),
+      sends({ type: 'ViewChange' }),
+      receives({ type: 'NewView' }),
+    );
+    return { ...this.text.noProgress(request.signer, quote(request.operation)), nodes, causes: [cause] };
   }
 }
 
@@ -88,14 +116,19 @@ function findMissingStep(log: ReplicaLog, text: PbftText): Report {
 
 function findUnsent(log: ReplicaLog, text: PbftText): Report {
   const { node, group } = log;
-  if (log.listOwn('Request').length < log.submitted.size) return text.noRequest(node);
-  return findFirst(log.own, ({ message, recipients }) => {
+  if (log.listOwn('Request').length < log.submitted.size)
+    return blame(text.noRequest(node), log, receivesRequest());
+  return findFirst(log.own, ({ message, recipients, timeMs }) => {
     const isInNewView =
       message.type === 'PrePrepare' &&
       message.seq <= (log.listOwn('NewView', message.view)[0]?.message.prePrepares.length ?? 0);
     if (isInNewView || (message.type === 'ViewChange' && recipients.size === 0)) return null;
     const peer = group.nodes.find((id) => id !== node && !recipients.has(id));
-    return peer === undefined ? null : text.notMulticast(node, formatMessage(message), peer);
+    if (peer === undefined) return null;
+    // A message that was sent only inside another has no call of its own.
+    const nested = first('partialSend', node, { ...sends({}), fromMs: timeMs });
+    const causes = [first('partialSend', node, sends(message)), nested] as const;
+    return { ...text.notMulticast(node, formatMessage(message), peer), causes };
   });
 }
 
@@ -106,7 +139,7 @@ function findMissingViewChange(log: ReplicaLog, view: number, text: PbftText): R
   if (later.every(({ timeMs }) => timeMs <= movedMs)) return null;
   const { f } = log.group;
   return new Set(later.map(({ message }) => message.signer)).size > f
-    ? text.notJoined(log.node, view, f + 1)
+    ? blame(text.notJoined(log.node, view, f + 1), log, ...later.map(({ message }) => receives(message)))
     : null;
 }
 
@@ -115,22 +148,30 @@ function findMissingNewView(log: ReplicaLog, view: number, text: PbftText): Repo
   // A replica may keep only the latest ViewChange of each signer.
   for (const { message } of log.listValid('ViewChange'))
     if (message.view > view) signers.delete(message.signer);
-  return signers.size >= log.group.quorum ? text.noNewView(log.node, view, log.group.quorum) : null;
+  return signers.size >= log.group.quorum
+    ? blame(text.noNewView(log.node, view, log.group.quorum), log, ...handles({ type: 'ViewChange', view }))
+    : null;
 }
 
 function findUnordered(log: ReplicaLog, view: number, text: PbftText): Report {
   const ordered = log.listOwn('PrePrepare', view).map(({ message }) => message.digest);
   const request = log.listDirect('Request').find(({ id }) => !log.executed.has(id) && !ordered.includes(id));
   if (request === undefined || ordered.length >= highWatermark) return null;
-  return text.notOrdered(log.node, view, quote(request.message.operation));
+  const report = text.notOrdered(log.node, view, quote(request.message.operation));
+  return blame(report, log, ...handles(request.message), sends({ type: 'NewView', view }));
 }
 
 function findMissingPrepare(log: ReplicaLog, view: number, text: PbftText): Report {
   const lacksVote = ({ seq }: Order) => log.listOwn('Prepare', view, seq).length === 0;
-  const inherited = log.listDirect('NewView', view)[0]?.message.prePrepares.find(lacksVote);
-  if (inherited !== undefined) return text.newViewIgnored(log.node, view, inherited.seq);
+  const newView = log.listDirect('NewView', view)[0]?.message;
+  const entering = newView === undefined ? [] : [receives(newView)];
+  const inherited = newView?.prePrepares.find(lacksVote);
+  if (inherited !== undefined)
+    return blame(text.newViewIgnored(log.node, view, inherited.seq), log, ...entering);
   const proposed = log.listDirect('PrePrepare', view).find(({ message }) => lacksVote(message));
-  return proposed ? text.noPrepare(log.node, formatMessage(proposed.message)) : null;
+  if (proposed === undefined) return null;
+  const report = text.noPrepare(log.node, formatMessage(proposed.message));
+  return blame(report, log, receives(proposed.message), ...entering);
 }
 
 function findMissingPhase(log: ReplicaLog, prePrepare: PrePrepare, text: PbftText): Report {
@@ -138,10 +179,15 @@ function findMissingPhase(log: ReplicaLog, prePrepare: PrePrepare, text: PbftTex
   const { view, seq, digest, signer } = prePrepare;
   const isAccepted = signer === node || log.listOwn('Prepare', view, seq)[0]?.message.digest === digest;
   if (!isAccepted || countUndisputed(log, 'Prepare', prePrepare) < group.quorum - 1) return null;
+  const votes = (type: VoteType) =>
+    log
+      .listDirect(type, view, seq)
+      .flatMap(({ message }) => (message.digest === digest ? handles(message) : []));
   if (log.listOwn('Commit', view, seq).length === 0)
-    return text.noCommit(node, formatMessage(prePrepare), group.quorum - 1);
+    return blame(text.noCommit(node, formatMessage(prePrepare), group.quorum - 1), log, ...votes('Prepare'));
   const isDue = seq === log.lastExecuted + 1 && countUndisputed(log, 'Commit', prePrepare) >= group.quorum;
-  return isDue ? text.noExecution(node, seq, group.quorum) : null;
+  if (!isDue) return null;
+  return blame(text.noExecution(node, seq, group.quorum), log, ...votes('Commit'), outputs({ seq: seq - 1 }));
 }
 
 /** Counts the votes for an order, except those of equivocating signers. A replica may keep any one of theirs. */

@@ -1,8 +1,9 @@
 /* Tests of when one replica leaves its view. The rules reject a view change that comes too early. */
 
 import { nextBoolean, nextInt, pickRandom } from '@quorate/protocols/core';
+import { atStep, type Causes, clearsTimer, first, last, receives, setsTimeout } from '../harness/cause.js';
 import { type Cluster, Peers } from './adversary.js';
-import { type Message, reactionMs, timeoutMs } from './formats.js';
+import { type Message, type PbftStep, reactionMs, timeoutMs } from './formats.js';
 import type { PbftText } from './text.js';
 
 /** The interval between messages that must not restart a timer. It is shorter than any timeout. */
@@ -23,15 +24,30 @@ function expectTimeout(
   const hasLeft = () => log.view > view;
   // A later request may start a timer again that was stopped too early.
   let hasKeptTimer = cluster.hasPendingTimer(subject);
-  cluster.onStep(() => {
+  const stops: PbftStep[] = [];
+  cluster.onStep((step) => {
+    if (hasKeptTimer && !cluster.hasPendingTimer(subject)) stops.push(step);
     hasKeptTimer &&= cluster.hasPendingTimer(subject);
   });
   while (!cluster.runUntil(intervalMs, hasLeft) && cluster.nowMs - startMs < maxMs)
     peers.deliver(listMessages());
+  const candidates = hasKeptTimer
+    ? [first('extraReset', subject, { ...receives({}), ...setsTimeout, fromMs: startMs + intervalMs })]
+    : stops.flatMap((step) => [atStep('stoppedTimer', step, clearsTimer), atStep('stoppedTimer', step)]);
+  const causes = [...candidates, last('noTimeout', subject, { ...receives({}), toMs: startMs })] as const;
   cluster.expectProgress(0, () =>
-    hasLeft() ? null : { ...describe(subject, view, maxMs, hasKeptTimer), nodes: [subject] },
+    hasLeft() ? null : { ...describe(subject, view, maxMs, hasKeptTimer), nodes: [subject], causes },
   );
   return cluster.nowMs - startMs;
+}
+
+/** Describes the step that started the timeout which has just ended. It had lasted `waitMs`. */
+function findTimerStart({ cluster, subject }: Peers, waitMs: number): Causes {
+  const startMs = cluster.nowMs - waitMs;
+  return [
+    last('timeoutChoice', subject, { ...receives({}), ...setsTimeout, fromMs: startMs - toleranceMs }),
+    last('timeoutChoice', subject, { ...receives({}), toMs: startMs }),
+  ];
 }
 
 export function runRequestTimer(cluster: Cluster, text: PbftText): void {
@@ -113,7 +129,12 @@ export function runViewTimer(cluster: Cluster, text: PbftText): void {
   });
   const [firstMs = 0, , lastMs = 0] = waitsMs;
   if (lastMs < 1.8 * firstMs)
-    cluster.check({ ...text.noBackoff(subject, waitsMs.join(', ')), kind: 'liveness', nodes: [subject] });
+    cluster.check({
+      ...text.noBackoff(subject, waitsMs.join(', ')),
+      kind: 'liveness',
+      nodes: [subject],
+      causes: findTimerStart(peers, lastMs),
+    });
 
   // A view succeeds at last, which stops the timer and resets its duration.
   const view = peers.findView(3, 'backup');
@@ -158,7 +179,7 @@ class Stopwatch {
     if (previousMs === null || Math.abs(waitMs - 2 * previousMs) <= 2 * toleranceMs) return;
     const cause = waitMs < 2 * previousMs ? text.causes.notDoubled : text.causes.restarted;
     const report = text.wrongTimeout(subject, view, waitMs, previousMs, cause);
-    cluster.check({ ...report, kind: 'liveness', nodes: [subject] });
+    cluster.check({ ...report, kind: 'liveness', nodes: [subject], causes: findTimerStart(peers, waitMs) });
   }
 }
 

@@ -3,10 +3,11 @@ import * as v from 'valibot';
 import { listSends, quote } from '../common/rules.js';
 import { allowWork, expectCompletion, longOutageMs } from '../common/workload.js';
 import { type Assignment, defineAssignment } from '../harness/assignment.js';
+import { first, receives, receivesRequest } from '../harness/cause.js';
 import { formatValue } from '../harness/describe.js';
 import { defineFormat, requestIdSchema, type StepOf } from '../harness/formats.js';
 import type { TestCluster } from '../harness/test-cluster.js';
-import type { Checker, Violation } from '../harness/types.js';
+import type { Checker, LateViolation, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 
 const formats = {
@@ -75,7 +76,7 @@ function rejectUnsolicitedPongs(cluster: PingCluster, text: Text): void {
     if (input.kind === 'message' && input.message.type === 'Ping') pinged.add(`${node} ${input.message.id}`);
     for (const { to, message, line, callerLine } of listSends(actions))
       if (message.type === 'Pong' && to !== node && !pinged.has(`${node} ${message.id}`))
-        cluster.check({
+        cluster.checkStep({
           ...text.unsolicited(node, quote(message.id)),
           kind: 'error',
           nodes: [node],
@@ -130,10 +131,16 @@ class PingChecker implements Checker<PingStep> {
     return null;
   }
 
-  findPending(): Violation | null {
+  findPending(): LateViolation | null {
     const [oldest] = this.pending;
     if (oldest === undefined) return null;
     const [id, { node, to, status }] = oldest;
-    return { title: this.text.unanswered, explanation: this.text[status](node, to, id), nodes: [node, to] };
+    const cause = {
+      noPing: first('noReaction', node, receivesRequest({ id })),
+      noPong: first('noReaction', to, receives({ type: 'Ping', id })),
+      noReply: first('noReaction', node, receives({ type: 'Pong', id }, to)),
+    }[status];
+    const explanation = this.text[status](node, to, id);
+    return { title: this.text.unanswered, explanation, nodes: [node, to], causes: [cause] };
   }
 }

@@ -2,10 +2,27 @@ import { clipText } from '@quorate/protocols/core';
 import * as v from 'valibot';
 import { listSends, type ViolationText } from '../common/rules.js';
 import { ElectionChecker } from '../election/checker.js';
+import {
+  type Cause,
+  type Causes,
+  first,
+  last,
+  outputs,
+  receives,
+  receivesRequest,
+  sends,
+} from '../harness/cause.js';
 import { formatValue } from '../harness/describe.js';
-import type { Checker, Violation } from '../harness/types.js';
+import type { Checker, LateViolation, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
-import { type Command, isSameCommand, type RaftStep, replySchema, type Value } from './formats.js';
+import {
+  type Command,
+  isSameCommand,
+  type RaftMessage,
+  type RaftStep,
+  replySchema,
+  type Value,
+} from './formats.js';
 import type { RaftText } from './text.js';
 
 /** Maximum number of log indexes and of requests that are checked in a live cluster. */
@@ -22,6 +39,7 @@ type Register = {
 type Operation = {
   readonly node: string;
   readonly request: NonNullable<Command>;
+  readonly timeMs: number;
   /** The term that the node led when the request arrived, or null if it was not a leader. */
   readonly leaderTerm: number | null;
   /** The term of the last entry that the node had applied when the request arrived. */
@@ -36,6 +54,17 @@ type Operation = {
   status: 'waiting' | 'succeeded' | 'refused' | 'lost';
 };
 
+/** A node's last `AppendEntries` from a current leader, and its reply. Both lack a program's extra fields. */
+type Exchange = {
+  readonly leader: string;
+  readonly request: Pick<RaftMessage<'AppendEntries'>, 'term' | 'prevLogIndex' | 'leaderCommit' | 'entries'>;
+  readonly reply: Pick<RaftMessage<'AppendEntriesReply'>, 'term' | 'success' | 'matchIndex'>;
+  readonly timeMs: number;
+};
+
+/** A leader that has not reached a follower for this long has stopped sending to it. */
+const silenceMs = 1_000;
+
 /**
  * Checks Election Safety, State Machine Safety, and that the clients' history is linearizable. The log orders the
  * writes, so each read is checked as soon as it returns, without a search.
@@ -49,6 +78,9 @@ export class RaftChecker implements Checker<RaftStep> {
   private readonly appliedTerms = new Map<string, number>();
   /** The nodes that have applied entries, restarted, and not applied those entries again. */
   private readonly resumed = new Set<string>();
+  private readonly exchanges = new Map<string, Exchange>();
+  private readonly startedMs = new Map<string, number>();
+  private nowMs = 0;
   private readonly text: RaftText;
   private readonly maxRecords: number;
 
@@ -64,19 +96,25 @@ export class RaftChecker implements Checker<RaftStep> {
 
   afterStep(step: RaftStep): Violation | null {
     const { node, input } = step;
+    this.nowMs = step.timeMs;
     if (input.kind === 'start') this.recordStart(node);
     if (input.kind === 'request' && this.operations.size < this.maxRecords)
       this.recordRequest(node, input.request);
     this.recordSends(step);
+    this.recordExchange(step);
     const violations = [this.elections.afterStep(step), this.checkCommits(step), this.checkReplies(step)];
     return violations.find((violation) => violation !== null) ?? null;
   }
 
-  findPending(nodes: readonly string[]): Violation | null {
+  findPending(nodes: readonly string[]): LateViolation | null {
     const highest = Math.max(0, ...this.applied.values());
     const node = nodes.find((id) => this.getLastApplied(id) < highest);
     if (node === undefined) return this.elections.findPending(nodes) ?? this.findUnanswered(nodes);
-    return { ...this.text.behind(node, this.getLastApplied(node), highest), nodes: [node] };
+    return {
+      ...this.text.behind(node, this.getLastApplied(node), highest),
+      nodes: [node],
+      causes: this.findLagCauses(node, nodes),
+    };
   }
 
   getLastApplied(node: string): number {
@@ -84,7 +122,8 @@ export class RaftChecker implements Checker<RaftStep> {
   }
 
   /** Explains why a request has not succeeded at a leader. */
-  explainIncomplete({ node, request, leaderTerm, isInLog, committedIndex, status }: Operation): Violation {
+  explainIncomplete(operation: Operation): LateViolation {
+    const { node, request, leaderTerm, isInLog, committedIndex, status } = operation;
     const { text } = this;
     const isUncommitted =
       (request.type === 'put' || isInLog) && committedIndex === null && status !== 'refused';
@@ -94,10 +133,66 @@ export class RaftChecker implements Checker<RaftStep> {
     const explanation = isUncommitted
       ? text.notCommitted(node)
       : text.notAnswered(node, request.type, hasLeftovers);
-    return { title: text.noProgress, explanation, nodes: [node] };
+    const arrival = first('noReaction', node, receivesRequest({ id: request.id }));
+    const later = isUncommitted
+      ? this.findCommitCauses(operation)
+      : [first('noReaction', node, outputs({ command: { id: request.id } }))];
+    return { title: text.noProgress, explanation, nodes: [node], causes: [...later, arrival] };
   }
 
-  private findUnanswered(nodes: readonly string[]): Violation | null {
+  /** Describes the step at which the replication of a request stopped, if the leader has sent it at all. */
+  private findCommitCauses({ node, request, timeMs, isInLog }: Operation): Cause[] {
+    if (!isInLog) return [];
+    // A reply calls for a reaction if it is a rejection, or acknowledges an entry that is not yet applied.
+    const replies = [...this.exchanges]
+      .filter(
+        ([, { leader, reply }]) =>
+          leader === node && (!reply.success || reply.matchIndex > this.getLastApplied(node)),
+      )
+      .map(([follower, { reply }]) => ({ ...receives(reply, follower), fromMs: timeMs }));
+    return [
+      first('noReaction', node, ...replies),
+      last('noRepeat', node, sends({ entries: [{ command: { id: request.id } }] })),
+    ];
+  }
+
+  /** Describes the first of the repeated messages after which a node should have caught up. */
+  private findLagCauses(node: string, nodes: readonly string[]): Causes {
+    const exchange = this.exchanges.get(node);
+    const leader = this.elections.findLeader(nodes) ?? null;
+    const fromMs = this.startedMs.get(node) ?? 0;
+    if (leader === node) return [last('noReaction', node, outputs({}))];
+    if (exchange === undefined || this.nowMs - exchange.timeMs > silenceMs)
+      return [
+        last('noRepeat', leader, sends({ type: 'AppendEntries' }, node)),
+        last('noReaction', leader, outputs({})),
+      ];
+    const { request, reply } = exchange;
+    const committed = Math.min(request.leaderCommit, request.prevLogIndex + request.entries.length);
+    return reply.success && committed > this.getLastApplied(node)
+      ? [first('noReaction', node, { ...receives(request), fromMs })]
+      : [
+          first('noReaction', exchange.leader, { ...receives(reply, node), fromMs }),
+          last('noReaction', node, receives(request)),
+        ];
+  }
+
+  private recordExchange({ node, input, actions, timeMs }: RaftStep): void {
+    if (input.kind !== 'message' || input.message.type !== 'AppendEntries') return;
+    const { term, prevLogIndex, leaderCommit, entries } = input.message;
+    for (const { message } of listSends(actions)) {
+      if (message.type !== 'AppendEntriesReply' || message.term !== term) continue;
+      const reply = { term, success: message.success, matchIndex: message.matchIndex };
+      this.exchanges.set(node, {
+        leader: input.from,
+        request: { term, prevLogIndex, leaderCommit, entries },
+        reply,
+        timeMs,
+      });
+    }
+  }
+
+  private findUnanswered(nodes: readonly string[]): LateViolation | null {
     for (const operation of this.operations.values()) {
       const { node, request, leaderTerm, status } = operation;
       if (status !== 'waiting' || !nodes.includes(node)) continue;
@@ -106,6 +201,7 @@ export class RaftChecker implements Checker<RaftStep> {
           title: this.text.noProgress,
           explanation: this.text.notRefused(node, request.id),
           nodes: [node],
+          causes: [first('noReaction', node, receivesRequest({ id: request.id }))],
         };
       if (leaderTerm === this.getLeaderTerm(node)) return this.explainIncomplete(operation);
     }
@@ -117,6 +213,7 @@ export class RaftChecker implements Checker<RaftStep> {
   }
 
   private recordStart(node: string): void {
+    this.startedMs.set(node, this.nowMs);
     if (this.applied.has(node)) this.resumed.add(node);
     for (const operation of this.operations.values())
       if (operation.node === node && operation.status === 'waiting') operation.status = 'lost';
@@ -128,6 +225,7 @@ export class RaftChecker implements Checker<RaftStep> {
     this.operations.set(request.id, {
       node,
       request,
+      timeMs: this.nowMs,
       leaderTerm: this.getLeaderTerm(node),
       appliedTerm: this.appliedTerms.get(node),
       register,
@@ -158,12 +256,12 @@ export class RaftChecker implements Checker<RaftStep> {
       this.appliedTerms.set(node, term);
       if (index === 1) this.resumed.delete(node);
       const entry = `${formatCommand(command)}, term ${term}`;
-      const first = this.committed.get(index) ?? { node, entry };
-      this.committed.set(index, first);
-      if (first.entry !== entry)
+      const earliest = this.committed.get(index) ?? { node, entry };
+      this.committed.set(index, earliest);
+      if (earliest.entry !== entry)
         return {
-          ...this.text.divergence(index, first.node, first.entry, node, entry),
-          nodes: [first.node, node],
+          ...this.text.divergence(index, earliest.node, earliest.entry, node, entry),
+          nodes: [earliest.node, node],
           line,
         };
       const finding = this.checkCommand(node, index, command);

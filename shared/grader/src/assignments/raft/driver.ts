@@ -170,7 +170,8 @@ export class RaftDriver extends ElectionDriver<RaftMessage> {
   /** Sends a request to the leader until one succeeds. It is repeated after a refusal or a change of leader. */
   expectSuccess(type: 'put' | 'get', key = this.workload.key): void {
     const { cluster, checker, elections } = this;
-    const endMs = cluster.nowMs + this.getDeadlineMs();
+    const sinceMs = cluster.nowMs;
+    const endMs = sinceMs + this.getDeadlineMs();
     for (;;) {
       const leader = this.expectLeader();
       this.servedTerm = elections.getTerm(leader);
@@ -184,7 +185,8 @@ export class RaftDriver extends ElectionDriver<RaftMessage> {
         cluster.expectProgress(
           0,
           () =>
-            elections.findInstability(cluster.running, cluster.nowMs) ?? checker.explainIncomplete(operation),
+            elections.findInstability(cluster.running, cluster.nowMs, sinceMs) ??
+            checker.explainIncomplete(operation),
         );
       cluster.runFor(replicationMs);
     }

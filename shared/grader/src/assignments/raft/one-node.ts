@@ -4,6 +4,7 @@ import { nextBoolean, nextInt, pickRandom, type RandomState } from '@quorate/pro
 import { recoveryMs } from '../election/driver.js';
 import { deposeLeader } from '../election/one-node.js';
 import { type PeerMessages, ScriptedPeers } from '../election/scripted-peers.js';
+import { first, receives } from '../harness/cause.js';
 import type { RaftDriver } from './driver.js';
 import type { Entry, RaftMessage } from './formats.js';
 
@@ -114,7 +115,9 @@ export class ScriptedLeaders {
       driver.cluster.runFor(50);
     }
     const { title, explanation } = driver.text.notApplied(peers.node, getApplied(), log.length);
-    peers.expect(0, () => getApplied() === log.length, title, explanation);
+    peers.expect(0, () => getApplied() === log.length, title, explanation, [
+      first('noReaction', peers.node, receives({ term, leaderCommit: log.length })),
+    ]);
   }
 
   private move(random: RandomState): void {

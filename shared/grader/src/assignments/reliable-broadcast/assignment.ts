@@ -26,9 +26,10 @@ export function createReliableBroadcastAssignment({
 }: AssignmentsText): Assignment {
   const options: BroadcastOptions<MessageOf<typeof formats>> = {
     text: broadcast,
-    causes: text.causes,
+    advice: text.causes,
     isDurable: true,
     listItems: (message) => (message.type === 'Data' ? [message] : []),
+    describeCarrier: (id) => ({ type: 'Data', id }),
   };
   const titles = { ...harness.stages, ...text.tests };
   const test = createTestFactory(titles, (cluster: BroadcastCluster, script: Script) => {

@@ -1,19 +1,34 @@
 import { listSends, quote, type ViolationText } from '../common/rules.js';
 import { expectCompletion, secondWithSlackMs } from '../common/workload.js';
+import { atStep, type Cause, first, last, receives, sends } from '../harness/cause.js';
 import type { StepOf } from '../harness/formats.js';
-import type { CallSite, Violation } from '../harness/types.js';
+import type { LateViolation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import { type BroadcastCluster, deadlineMs, type formats } from './formats.js';
 
 /** Maximum number of copies of one `Data` on one link in a second. Intervals of 20 ms give 50. */
 const maxCopies = 64;
 
+const minIntervalMs = 20;
+
+type BroadcastStep = StepOf<typeof formats>;
+
+/** The copies of one `Data` on one link. */
+type Copies = {
+  /** The number of copies in the second of `lastStep`. */
+  readonly count: number;
+  readonly lastStep: BroadcastStep;
+  /** The first step that relayed the `Data` again, and the first that retransmitted it too soon. */
+  readonly surplus: { flood?: BroadcastStep; tooFrequent?: BroadcastStep };
+};
+
 /** What one node has sent to a peer, and still has to send, since it last started. */
 type Link = {
   readonly from: string;
   readonly to: string;
-  /** The number of copies of each `Data` in the second in which it was last sent. */
-  readonly copies: Map<string, { second: number; count: number }>;
+  readonly copies: Map<string, Copies>;
+  /** When the peer first acknowledged each `Data`. */
+  readonly acknowledgedMs: Map<string, number>;
   /** When each `Data` that the peer still lacks was first sent. */
   readonly outstanding: Map<string, number>;
   /** When each `Data` that still needs an `Ack` arrived. */
@@ -25,7 +40,10 @@ type Link = {
 export class LinkMonitor {
   private readonly links = new Map<string, Link>();
   private readonly received = new Set<string>();
-  private readonly lastSends = new Map<string, { timeMs: number; describe: () => Violation }>();
+  private readonly lastSends = new Map<
+    string,
+    { timeMs: number; describe: (quietMs: number) => LateViolation }
+  >();
 
   constructor(
     private readonly cluster: BroadcastCluster,
@@ -48,11 +66,12 @@ export class LinkMonitor {
     cluster.network.clearFaults();
     cluster.start();
     expectCompletion(cluster, deadlineMs);
+    const quietMs = cluster.nowMs;
     const findTraffic = () =>
       [...this.lastSends.values()].find(({ timeMs }) => cluster.nowMs - timeMs < secondWithSlackMs);
     cluster.runUntil(deadlineMs + secondWithSlackMs, () => findTraffic() === undefined);
     cluster.expectProgress(0);
-    cluster.expectProgress(0, () => findTraffic()?.describe() ?? null);
+    cluster.expectProgress(0, () => findTraffic()?.describe(quietMs) ?? null);
   }
 
   private getLink(from: string, to: string): Link {
@@ -61,6 +80,7 @@ export class LinkMonitor {
       from,
       to,
       copies: new Map(),
+      acknowledgedMs: new Map(),
       outstanding: new Map(),
       unacknowledged: new Map(),
       retransmittedMs: 0,
@@ -69,49 +89,82 @@ export class LinkMonitor {
     return link;
   }
 
-  private recordInput({ node, input, timeMs }: StepOf<typeof formats>): void {
+  private recordInput({ node, input, timeMs }: BroadcastStep): void {
     const { nodes } = this.cluster;
     if (input.kind === 'start') for (const peer of nodes) this.links.delete(`${node} ${peer}`);
     if (input.kind === 'request') this.received.add(`${node} ${input.request.id}`);
-    if (input.kind !== 'message' || input.message.type !== 'Data' || input.from === node) return;
-    const { id } = input.message;
+    if (input.kind !== 'message' || input.from === node) return;
+    const { type, id } = input.message;
+    if (type === 'Ack') {
+      const { acknowledgedMs } = this.getLink(node, input.from);
+      if (!acknowledgedMs.has(id)) acknowledgedMs.set(id, timeMs);
+      return;
+    }
     this.received.add(`${node} ${id}`);
     for (const peer of nodes) this.getLink(peer, node).outstanding.delete(id);
     const { unacknowledged } = this.getLink(node, input.from);
     if (!unacknowledged.has(id)) unacknowledged.set(id, timeMs);
   }
 
-  private checkSends({ node, input, actions, timeMs }: StepOf<typeof formats>): void {
-    const { text } = this;
-    for (const { to, message, line, callerLine } of listSends(actions)) {
+  private checkSends(step: BroadcastStep): void {
+    const { node, input, actions, timeMs } = step;
+    for (const { to, message } of listSends(actions)) {
       if (to === node) continue;
       const { type, id } = message;
       const link = this.getLink(node, to);
-      const describe = () => ({
-        ...text.endless(node, to, type, quote(id)),
-        nodes: [node, to],
-        line,
-        callerLine,
+      this.lastSends.set(type, {
+        timeMs,
+        describe: (quietMs) => this.describeEndless(link, type, id, quietMs),
       });
-      this.lastSends.set(type, { timeMs, describe });
-      if (type === 'Ack') link.unacknowledged.delete(id);
-      else if (this.countCopy(link, id) > maxCopies)
-        this.fail(link, text[input.kind === 'timer' ? 'tooFrequent' : 'flood'](node, quote(id)), {
-          line,
-          callerLine,
-        });
+      if (type === 'Ack') {
+        link.unacknowledged.delete(id);
+        continue;
+      }
+      const mistake = input.kind === 'timer' ? 'tooFrequent' : 'flood';
+      const { count, surplus } = this.addCopy(link, id, step);
+      if (count > maxCopies)
+        this.fail(
+          link,
+          this.text[mistake](node, quote(id)),
+          atStep('extraMessage', surplus[mistake] ?? step, sends({ type, id }, to)),
+        );
     }
   }
 
-  /** Records a `Data`, and returns the number of its copies in the current second. */
-  private countCopy(link: Link, id: string): number {
-    const { nowMs } = this.cluster;
-    const [earlier, second] = [link.copies.get(id), Math.floor(nowMs / 1_000)];
-    if (earlier !== undefined) link.retransmittedMs = nowMs;
-    else if (!this.hasReceived(link.to, id)) link.outstanding.set(id, nowMs);
-    const count = earlier?.second === second ? earlier.count + 1 : 1;
-    link.copies.set(id, { second, count });
-    return count;
+  /** Describes a message that is still being sent, although every broadcast was delivered by `quietMs`. */
+  private describeEndless(link: Link, type: string, id: string, quietMs: number): LateViolation {
+    const { from, to } = link;
+    const send = sends({ type, id }, to);
+    // A step in the same millisecond as the `Ack` may have come before it.
+    const needless =
+      type === 'Ack'
+        ? { ...send, ...receives({ type }) }
+        : { ...send, fromMs: (link.acknowledgedMs.get(id) ?? Infinity) + 1 };
+    return {
+      ...this.text.endless(from, to, type, quote(id)),
+      nodes: [from, to],
+      causes: [
+        first('extraMessage', from, needless),
+        first('extraMessage', from, { ...send, fromMs: quietMs }),
+      ],
+    };
+  }
+
+  private addCopy(link: Link, id: string, step: BroadcastStep): Copies {
+    const { input, timeMs } = step;
+    const earlier = link.copies.get(id);
+    if (earlier !== undefined) link.retransmittedMs = timeMs;
+    else if (!this.hasReceived(link.to, id)) link.outstanding.set(id, timeMs);
+    const { count = 0, lastStep = step, surplus = {} } = earlier ?? {};
+    if (earlier !== undefined && input.kind !== 'timer') surplus.flood ??= step;
+    // A shared timer may fire just after the first copy.
+    const isRetransmittedAgain =
+      earlier !== undefined && input.kind === 'timer' && lastStep.input.kind === 'timer';
+    if (isRetransmittedAgain && timeMs - lastStep.timeMs < minIntervalMs) surplus.tooFrequent ??= step;
+    const isSameSecond = Math.floor(lastStep.timeMs / 1_000) === Math.floor(timeMs / 1_000);
+    const copies = { count: isSameSecond ? count + 1 : 1, lastStep: step, surplus };
+    link.copies.set(id, copies);
+    return copies;
   }
 
   /** Any retransmission on a link counts, because a sender may limit itself to a window of broadcasts. */
@@ -123,14 +176,25 @@ export class LinkMonitor {
       if (!running.includes(from)) continue;
       const [[waiting], [lost]] = [link.unacknowledged, link.outstanding];
       if (waiting !== undefined && nowMs - waiting[1] > 1_000)
-        this.fail(link, text.noAck(from, to, quote(waiting[0])));
+        this.fail(
+          link,
+          text.noAck(from, to, quote(waiting[0])),
+          first('noReaction', from, {
+            ...receives({ type: 'Data', id: waiting[0] }, to),
+            fromMs: waiting[1],
+          }),
+        );
       if (lost !== undefined && nowMs - Math.max(lost[1], link.retransmittedMs) > secondWithSlackMs)
-        this.fail(link, text.noRetransmission(from, to, quote(lost[0])));
+        this.fail(
+          link,
+          text.noRetransmission(from, to, quote(lost[0])),
+          last('noRepeat', from, sends({ type: 'Data', id: lost[0] }, to)),
+        );
     }
     cluster.schedule(50, () => this.checkDeadlines());
   }
 
-  private fail({ from, to }: Link, report: ViolationText, site?: CallSite): void {
-    this.cluster.check({ ...report, kind: 'liveness', nodes: [from, to], ...site });
+  private fail({ from, to }: Link, report: ViolationText, cause: Cause): void {
+    this.cluster.check({ ...report, kind: 'liveness', nodes: [from, to], causes: [cause] });
   }
 }

@@ -79,8 +79,10 @@ export function testAssignment(id: string, corpus: Corpus): void {
     );
 
   it.each(select(corpus.mistakes))('reports %s', async (_, mistake) => {
-    const { findFailure } = await createTester(id, readMistake(id, corpus, mistake));
+    const { tester, findFailure } = await createTester(id, readMistake(id, corpus, mistake));
     const failure = await findFailure(mistake.test);
     expect(`${failure?.violation.title}: ${failure?.violation.explanation}`).toMatch(mistake.report);
+    if (isFull && failure?.kind === 'liveness')
+      expect((await tester.replay(failure.spec)).failure?.cause?.reason).not.toBe('unknown');
   });
 }
