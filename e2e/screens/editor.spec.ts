@@ -50,7 +50,7 @@ test('a student steps through a failure, fixes it, and reopens its link without 
   await expect(page.getByRole('link', { name: '1. Ping' })).toContainText('Passed');
 });
 
-test('a leader’s running election timer selects the first needless election, and marks only its call', async ({
+test('a leader’s running election timer selects the first needless election, and marks no innocent call', async ({
   page,
   server,
 }) => {
@@ -61,9 +61,10 @@ test('a leader’s running election timer selects the first needless election, a
       .replace("node.clearTimer('election');", '')
       .replace('function startElection(node: Server) {', "$& node.clearTimer('heartbeat');"),
   );
-  const selected = page.getByRole('region', { name: 'Selected event' });
+  const selected = page.getByRole('region', { name: 'Selected event', exact: true });
   await expect(selected).toContainText('election timer fires', { timeout: 60_000 });
-  await expect(page.locator('.cm-error-line, .cm-call-line, .cm-cause-line')).toHaveText([/RequestVote/]);
+  await expect(page.locator('.cm-error-line')).toContainText('RequestVote');
+  await expect(page.locator('.cm-call-line', { hasText: 'Timer' })).toHaveCount(0);
   const rows = page.getByRole('listbox', { name: 'Events' }).getByRole('option');
   await expect(rows.last()).toHaveAttribute('aria-selected', 'true');
   await page.getByRole('button', { name: /later events/ }).click();

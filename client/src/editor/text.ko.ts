@@ -140,7 +140,7 @@ export const editor: EditorText = {
   omittedEvents: (count) =>
     `앞부분의 이벤트 ${count}개는 생략했습니다. 그때 일어난 장애도 표시되지 않습니다.`,
   omittedLater: (count) => `마지막 이벤트 ${count}개는 기록하지 않았습니다.`,
-  showLater: (count) => `이후의 이벤트 ${count}개도 보기`,
+  showLater: (count) => `그 뒤의 이벤트 보기 (${count}개)`,
   copyLink: '링크 복사',
   replayLink: '재현 링크',
   copied: '복사했습니다.',
@@ -148,6 +148,7 @@ export const editor: EditorText = {
   events: '이벤트',
   filter: '필터',
   allEvents: (count) => `모든 이벤트 (${count}개)`,
+  eventsToCause: (count) => `원인까지의 이벤트 (${count}개)`,
   keyEvents: '상태 변화, 출력, 장애만',
   eventsAt: (node) => `${node}의 이벤트`,
   previous: '이전',

@@ -151,6 +151,7 @@ export const editorText = defineText('editor', {
   events: 'Events',
   filter: 'Filter',
   allEvents: (count: number) => `All events (${count})`,
+  eventsToCause: (count: number) => `Events up to the cause (${count})`,
   keyEvents: 'State changes, outputs and faults',
   eventsAt: (node: string) => `Events at ${node}`,
   previous: 'Previous',

@@ -56,7 +56,9 @@ export function EventFilter({ replay }: Props) {
         replay.filter.value = currentTarget.value;
       }}
     >
-      <option value="all">{text.allEvents(replay.recording.events.length)}</option>
+      <option value="all">
+        {text[replay.laterCount > 0 ? 'eventsToCause' : 'allEvents'](replay.recording.events.length)}
+      </option>
       <option value="key">{text.keyEvents}</option>
       {listNodeIds(replay.recording.spec.nodeCount).map((id) => (
         <option key={id} value={id}>

@@ -227,8 +227,11 @@ export class ElectionChecker implements Checker<ElectionStep> {
 
   private recordInput(record: NodeRecord, step: ElectionStep): void {
     const { node, input, actions, timeMs } = step;
-    if (input.kind === 'start')
-      Object.assign(record, { isLeader: false, isCandidate: false, waitStart: step });
+    if (input.kind === 'start') {
+      record.isLeader = false;
+      record.isCandidate = false;
+      record.waitStart = step;
+    }
     if (input.kind !== 'message') return;
     const { message, from } = input;
     if (isFromLeader(message)) record.lastHeartbeatMs = timeMs;
@@ -275,7 +278,9 @@ export class ElectionChecker implements Checker<ElectionStep> {
       victory: null,
       ignored: null,
     };
-    Object.assign(record, { candidacy, isCandidate: true, waitStart: step });
+    record.candidacy = candidacy;
+    record.isCandidate = true;
+    record.waitStart = step;
     if (!this.isLive) this.candidacies.push(candidacy);
     this.lastElectionMs = timeMs;
     if (challenged !== undefined) this.lastChallenge = candidacy;
