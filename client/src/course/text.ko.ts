@@ -47,9 +47,9 @@ export const broadcastFigure: typeof broadcastFigureText.value = {
 export const paxosFigure: typeof paxosFigureText.value = {
   wants: (value) => `원하는 값: ${value}`,
   chosen: (value) => `${value} 선택됨`,
-  promised: (ballot) => `약속: ${ballot}`,
-  accepted: (ballot, value) => `수락: ${ballot}, ${value}`,
-  acceptedNumber: (ballot) => `수락: ${ballot}`,
+  promised: (ballot) => `번호 ${ballot} 약속`,
+  accepted: (ballot, value) => `(${ballot}, ${value}) 수락함`,
+  acceptedNumber: (ballot) => `번호 ${ballot} 수락`,
   refusesLower: '작은 번호는 거절',
   noHigherPromise: '큰 번호 약속 없음',
   noPromise: '약속한 적 없음',

@@ -48,9 +48,13 @@ export function bars({ range: [min, max], rows, marks = [] }: Bars): Panel {
     });
     const getX = (value: number): number => box.x + box.width * clamp((value - min) / (max - min || 1), 0, 1);
     const getExtent = ({ from, to }: Span) => ({ x: getX(from), width: getX(to) - getX(from) });
+    const getBar = (row: number) => ({
+      y: box.y + row * rowHeight + lineHeight + 2,
+      height: (rowHeight - lineHeight) * 0.55,
+    });
     const drawRow = ({ label, value, spans, ticks = [] }: BarRow, i: number): readonly Shape[] => {
       const textY = box.y + i * rowHeight + lineHeight / 2;
-      const bar = { y: textY + lineHeight / 2 + 2, height: (rowHeight - lineHeight) * 0.55 };
+      const bar = getBar(i);
       const y = bar.y + bar.height / 2;
       return [
         drawLine({ x: getX(min), y }, { x: getX(max), y }, 'guide'),
@@ -77,7 +81,8 @@ export function bars({ range: [min, max], rows, marks = [] }: Bars): Panel {
       );
       // A mark has one part in each row, so that it does not cross the rows' labels.
       const drawPart = (i: number): Shape => {
-        const [y, bottom] = [box.y + i * rowHeight + lineHeight, box.y + (i + 1) * rowHeight];
+        const bar = getBar(i);
+        const [y, bottom] = [bar.y - 2, bar.y + bar.height + 2];
         return width > 0
           ? drawBox({ x, y, width, height: bottom - y }, 'tint', mark.tone, 2)
           : drawLine({ x, y }, { x, y: bottom }, 'line', mark.tone);

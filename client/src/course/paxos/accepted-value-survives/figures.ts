@@ -59,7 +59,7 @@ function drawCluster(run: TracedRun, messages: readonly TracedMessage[]): Figure
   const details = [...(proposer.details ?? []), describeAdoption(run, messages)];
   const actors = [
     { ...describeProposer(run, second), x: 0.16, y: 0.1 },
-    { ...proposer, details, x: 0.64, y: 0.1 },
+    { ...proposer, details, x: 0.68, y: 0.1 },
     ...placeAcceptors(run, [unknown, later, earlier]),
   ];
   return [
