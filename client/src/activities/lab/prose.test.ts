@@ -51,7 +51,7 @@ it.each([
     reserveValueTones(() => presets);
     onTestFinished(() => reserveValueTones(() => undefined));
     const listStrings = (text: unknown): readonly string[] => {
-      if (typeof text === 'function') return listStrings(text({}));
+      if (typeof text === 'function') return listStrings(text(''));
       return typeof text === 'string' ? [text] : Object.values(text ?? {}).flatMap(listStrings);
     };
     const rounds = Object.values(labs).flatMap((lab) =>

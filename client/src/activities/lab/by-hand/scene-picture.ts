@@ -15,6 +15,17 @@ import type { Scene } from './scene.js';
 import type { NameOf, Script } from './script.js';
 import { type Alias, getAlias, type Message, type Turn } from './scripted-run.js';
 
+type Contents = {
+  /** Returns undefined for a node whose state the viewer does not know. */
+  findState(node: Alias): Observation | undefined;
+  readonly messages: readonly Message[];
+  /** Whether the messages have yet to be sent. */
+  readonly isHeld?: boolean;
+  readonly self: Alias | undefined;
+  /** The last line of a card. A `count`, such as "2 votes, needs 3", is the answer to many questions. */
+  readonly status: 'none' | 'remembered' | 'count';
+};
+
 /** Draws a step of a round by hand with its protocol's own figure, so that it has the notation of every other round. */
 export class ScenePicture<State> {
   readonly #script: Script<State>;
@@ -50,84 +61,82 @@ export class ScenePicture<State> {
     };
   }
 
-  /** Draws the nodes that have yet to decide, with their inboxes. Their later states would give the answers away. */
+  /**
+   * Draws the nodes that have yet to decide, with their inboxes. Their later states would give the answers away.
+   * A player who only watches also sees their own node, and a teacher sees all.
+   */
   drawBefore(turns: readonly Turn[], self: Alias | undefined): StillPicture {
-    const findState = (node: Alias) => turns.find((turn) => turn.node === node)?.before;
-    return this.#draw(
-      findState,
-      turns.flatMap(({ received }) => this.#toArrows(received, 'delivered')),
-      self,
-      false,
-    );
+    const findState = (node: Alias) =>
+      turns.find((turn) => turn.node === node)?.before ?? this.#findEndState(node, self);
+    const messages = turns.flatMap(({ received }) => received);
+    return this.#draw({ findState, messages, self, status: 'remembered' });
   }
 
   /** Draws nodes that have decided, with their answers or else their inboxes. */
   drawAfter(turns: readonly Turn[], self: Alias | undefined): StillPicture {
-    const arrows = turns.flatMap(({ received, sent }) =>
-      // Only the last message to each node is drawn, because a new PBFT primary sends four.
-      sent.length > 0
-        ? this.#toArrows([...new Map(sent.map((message) => [message.to, message])).values()], 'ready')
-        : this.#toArrows(received, 'delivered'),
-    );
-    return this.#draw((node) => turns.find((turn) => turn.node === node)?.after, arrows, self, true);
-  }
-
-  /** Draws the states at the end of the step, by default those of all nodes. */
-  drawEnd(self: Alias | undefined, only?: Alias): StillPicture {
     const findState = (node: Alias) =>
-      node === (only ?? node) ? (this.#run.state.nodes.get(node)?.observation ?? undefined) : undefined;
-    return this.#draw(findState, [], self, false);
+      turns.find((turn) => turn.node === node)?.after ?? this.#findEndState(node, self);
+    // Only the last message to each node is drawn, because a new PBFT primary sends four.
+    const answers = turns.flatMap(({ sent }) => [...new Map(sent.map((each) => [each.to, each])).values()]);
+    const messages = answers.length > 0 ? answers : turns.flatMap(({ received }) => received);
+    return this.#draw({ findState, messages, isHeld: answers.length > 0, self, status: 'count' });
   }
 
-  /** A count such as "2 votes, needs 3" is the answer to many questions, so it is drawn only `withCounts`. */
-  #draw(
-    findState: (node: Alias) => Observation | undefined,
-    arrows: readonly Arrow[],
-    self: Alias | undefined,
-    withCounts: boolean,
-  ): StillPicture {
+  /** Draws every node at the end of the round. */
+  drawResult(self: Alias | undefined): StillPicture {
+    return this.#draw({ findState: (node) => this.#findEndState(node), messages: [], self, status: 'none' });
+  }
+
+  /** Returns a node's state at the end of the step, unless the viewer is another node. */
+  #findEndState(node: Alias, viewer = node): Observation | undefined {
+    return (node === viewer && this.#run.state.nodes.get(node)?.observation) || undefined;
+  }
+
+  #draw({ findState, messages, isHeld, self, status: shown }: Contents): StillPicture {
     const [script, run] = [this.#script, this.#run];
     const { figure } = getProtocolView(script.protocol);
+    // Several labels of two lines do not fit, so what each reply says about its sender goes in that node's card.
+    const reports = messages.length > 1 ? messages.filter(({ from }) => findState(from) === undefined) : [];
     const nodes = [...this.#ids].map(([alias, id]) => {
       const actor = { id, name: run.nameOf(alias), isSelf: alias === self };
       const observation = findState(alias);
-      if (observation === undefined) return { ...actor, role: { text: byHandText.value.unknownState } };
+      if (observation === undefined) {
+        const message = reports.find(({ from }) => from === alias);
+        const detail = message && script.describeMessage(message)?.detail;
+        return {
+          ...actor,
+          role: detail ? { text: detail, tone: 'plain' as const } : { text: byHandText.value.unknownState },
+        };
+      }
       const report = { ...newNodeView(alias, 1), observation };
       const { value, isTentative, role, epoch, status } = figure.describeNode(report, run);
-      const remembered = script.describeStatus?.(script.readState(observation), alias, run.nameOf);
+      const remembered = {
+        text: script.describeStatus?.(script.readState(observation), alias, run.nameOf) ?? '',
+      };
       return {
         ...{ ...actor, value, isTentative },
         tone: findValueTone(value),
         isLeader: isLeader(alias, observation) && !figure.isLeaderless,
         role: { text: [role, epoch].filter(Boolean).join(', ') },
-        status: withCounts && status?.isBold ? status : { text: remembered ?? '' },
+        status: { none: undefined, remembered, count: status?.isBold ? status : remembered }[shown],
         log: figure.getLog(report, run),
       };
     });
-    return { nodes, arrows, logs: { heading: figure.getLogHeading(), columns: figure.getLogColumns?.() } };
-  }
-
-  #toArrows(messages: readonly Message[], fate: Arrow['fate']): readonly Arrow[] {
-    const { figure } = getProtocolView(this.#script.protocol);
-    return messages.map((message, i) => {
-      const id = `${message.from} ${message.to} ${i}`;
-      const usual = figure.describeMessage(
-        { ...message, ...untimed, id, instance: serverInstanceName },
-        this.#run,
-      );
-      const {
-        label = usual.label,
-        value = usual.value,
-        detail,
-      } = this.#script.describeMessage(message) ?? {};
+    const arrows = messages.map((message, i): Arrow => {
+      const id = String(i);
+      const usual = figure.describeMessage({ ...message, ...untimed, id, instance: serverInstanceName }, run);
+      const { label = usual.label, value = usual.value, detail } = script.describeMessage(message) ?? {};
+      const lines = [[label, value].filter(Boolean).join(', '), !reports.includes(message) && detail];
       return {
-        ...{ id, fate },
+        id,
+        fate: isHeld ? 'ready' : 'delivered',
         from: this.#ids.get(message.from) ?? '',
         to: this.#ids.get(message.to) ?? '',
-        label: [[label, value].filter(Boolean).join(', '), detail].filter(Boolean).join('\n'),
+        label: lines.filter(Boolean).join('\n'),
         tone: findValueTone(value) ?? 'plain',
       };
     });
+    return { nodes, arrows, logs: { heading: figure.getLogHeading(), columns: figure.getLogColumns?.() } };
   }
 
   /** Returns the commands of a node's entries, which a figure otherwise takes from the trace. */

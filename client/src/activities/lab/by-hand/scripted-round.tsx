@@ -46,7 +46,7 @@ export function createRoundByHand<State>(
       const { turns, picture, getName, decide } = readScene(script, context.facts, nameOf);
       const own = self === null ? undefined : getOwnNode(context, self);
       const sentence = step.story(getName);
-      if (context.facts.played !== index + 1) return { sentence, picture: picture.drawEnd(own, own) };
+      if (context.facts.played !== index + 1) return { sentence, picture: picture.drawBefore([], own) };
       const [asked] = awaited.flatMap((player) =>
         turns.filter(({ node }) => node === getOwnNode(context, player)).map((turn) => ({ player, turn })),
       );
@@ -67,7 +67,7 @@ export function createRoundByHand<State>(
     const { picture } = readScene(script, props.facts, (node) => roster.nameOf(node));
     return (
       <HandPicture
-        picture={picture.drawEnd(props.self === null ? undefined : getOwnNode(props, props.self))}
+        picture={picture.drawResult(props.self === null ? undefined : getOwnNode(props, props.self))}
       />
     );
   }

@@ -4,6 +4,6 @@ export const text = defineText('agreeWithPaxosLab', {
   send: (kind: string, ballot: number) => `Send ${kind} ${ballot}`,
   slowClock: 'Slow the clock',
   read: 'Read /lunch',
-  acceptedIn: (ballot: number) => `accepted in ballot ${ballot}`,
+  acceptedIn: (ballot: number) => `accepted ballot ${ballot}`,
   noValue: 'accepted nothing',
 });

@@ -22,9 +22,9 @@ export const breakPbftLab: typeof text.value = {
     suppose: (count) => (count === 1 ? '비잔틴이 하나라면' : '비잔틴이 둘이라면'),
   },
   states: {
-    proposed: 'PRE-PREPARE 보냄',
+    proposed: '제안함',
     accepted: 'PREPARE 보냄',
-    prepared: 'prepared, COMMIT 보냄',
+    prepared: 'prepared',
     executed: '실행함',
     earlier: '뷰 0에서 수락함',
     preparedEarlier: '뷰 0에서 prepared',

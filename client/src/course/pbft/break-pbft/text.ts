@@ -22,9 +22,9 @@ export const text = defineText('breakPbftLab', {
     suppose: (count: number): string => (count === 1 ? 'If one is Byzantine' : 'If two are Byzantine'),
   },
   states: {
-    proposed: 'sent PRE-PREPARE',
+    proposed: 'has proposed',
     accepted: 'sent PREPARE',
-    prepared: 'prepared, sent COMMIT',
+    prepared: 'prepared',
     executed: 'executed',
     earlier: 'accepted in view 0',
     preparedEarlier: 'prepared in view 0',
