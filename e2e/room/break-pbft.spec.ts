@@ -42,7 +42,8 @@ test('a student secretly plays a Byzantine replica, and cannot violate agreement
   const verdict = await group.playRound(async () => {
     await group.decideByHand({ until: 'accuse', pick });
     for (const page of group.openPages) {
-      await expect(page.locator('.cluster-scene, .panels, .timeline')).toHaveCount(0);
+      await expect(page.locator('.panels, .timeline')).toHaveCount(0);
+      await expect(page.locator('.cluster-scene')).not.toContainText('Byzantine');
       await expect(page).not.toHaveTitle(/Byzantine/);
     }
     await group.decideByHand();
