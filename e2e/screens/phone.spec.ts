@@ -226,3 +226,18 @@ test('a value’s button shows that it is waiting until the command has its resu
   await page.evaluate(() => window.dev.sim.host.quorate.resume());
   await expect(button).toHaveText('pizza');
 });
+
+test('a value in the host’s headline stays on one line with its quotation marks', async ({ page }) => {
+  await open(page, 'tabs=5&fixture=two-leaders');
+  await page.locator('body[data-fixture=ready]').waitFor();
+  await page.keyboard.press('l');
+  await expect(getHeadline(page)).toContainText('“bulgogi”가');
+  for (const width of [360, 375, 390, 412]) {
+    await resizePage(page, { width, height: 664 });
+    const distance = await page.locator('.headline h1 .user-text').evaluate((value) => {
+      const before = value.closest('h1 strong')?.previousElementSibling?.getClientRects() ?? [];
+      return value.getBoundingClientRect().top - ([...before].at(-1)?.top ?? 0);
+    });
+    expect(Math.abs(distance), `${width} px`).toBeLessThan(10);
+  }
+});

@@ -7,15 +7,31 @@ type Props = {
   readonly quote?: (quoted: string) => ComponentChildren;
 };
 
+/**
+ * Matches a short marked-up value with its quotation marks and its Korean particle. The value may be rendered as a
+ * button, on either side of which a browser would break the line.
+ */
+const shortQuotation = /(“\u2068{2}[^\u2069]{1,8}\u2069{2}”\p{Script=Hangul}*)/u;
+
 /** Renders a sentence, with node names and user-written text in bold. */
 export function Sentence({ text, quote = (quoted) => quoted }: Props) {
+  const renderPieces = (part: string) =>
+    parseSentenceMarkup(part).map((piece, i) => {
+      if (piece.kind === 'plain') return <span key={i}>{piece.text}</span>;
+      if (piece.kind === 'quote') return <strong key={i}>{quote(piece.text)}</strong>;
+      return <NodeName key={i} name={piece.text} />;
+    });
   return (
     <>
-      {parseSentenceMarkup(text).map((piece, i) => {
-        if (piece.kind === 'plain') return <span key={i}>{piece.text}</span>;
-        if (piece.kind === 'quote') return <strong key={i}>{quote(piece.text)}</strong>;
-        return <NodeName key={i} name={piece.text} />;
-      })}
+      {text.split(shortQuotation).map((part, i) =>
+        i % 2 === 0 ? (
+          renderPieces(part)
+        ) : (
+          <span key={i} style={{ whiteSpace: 'nowrap' }}>
+            {renderPieces(part)}
+          </span>
+        ),
+      )}
     </>
   );
 }

@@ -56,7 +56,7 @@ const rule = (needed: number, of: number): string =>
 
 export const quorum: typeof quorumText.value = {
   enough: (count, of, needed) =>
-    `노드 ${of}개 중 ${count}개가 참여 중이고, 정족수(quorum)는 ${needed}개입니다.${count === needed ? ' 하나만 더 빠져도 멈춥니다.' : ''}`,
+    `${count === of ? `노드 ${of}개가 모두` : `${of}개 중 ${count}개가`} 참여 중이고, 정족수(quorum)는 ${needed}개입니다.${count === needed ? ' 하나만 더 빠져도 멈춥니다.' : ''}`,
   tooMany: (command) => `장애가 너무 많아 ${command === null ? '정족수가 모자랍니다.' : waits(command)}`,
   tooManyWhy: (needed, of, names) =>
     `${rule(needed, of)} ${appendKoreanParticle(summarizeNames(names), '을/를')} 빼면 ${of === names.length ? '남는 노드가 없습니다' : `${of - names.length}개뿐입니다`}.`,

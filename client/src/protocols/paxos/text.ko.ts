@@ -86,6 +86,6 @@ export const paxosBallots: typeof ballotsText.value = {
     adoptedWhy: (rival) =>
       `${rival}의 제안 번호가 더 컸지만, 이미 수락된 이 값을 이어받아 제안해야 했습니다.`,
     chosenWhy: (votes, of) =>
-      `과반수(${of}개 중 ${votes}개)가 수락했습니다. 다음 제안자도 1단계에서 이 값을 알게 되어 그대로 제안합니다.`,
+      `${votes === of ? `수락자 ${of}개가 모두` : `과반수(${of}개 중 ${votes}개)가`} 수락했습니다. 다음 제안자도 1단계에서 이 값을 알게 되어 그대로 제안합니다.`,
   },
 };

@@ -15,8 +15,8 @@ function finalConsonantIndex(letter: string): number | null {
   return code >= 0xac00 && code <= 0xd7a3 ? (code - 0xac00) % 28 : null;
 }
 
-/** Latin endings that are usually read with a final consonant in Korean, as in Jun, Jung, Jack and kimbap. */
-const latinFinal = /([lmn]|ng|ck|[aeiou][kp])$/i;
+/** Latin endings that are usually read with a final consonant in Korean, as in Jun, Jung, Jack, apple and kimbap. */
+const latinFinal = /([lmn]|ng|ck|.le|[aeiou][kp])$/i;
 
 /** Returns true if the word ends in a consonant when read in Korean. */
 function hasFinal(word: string): boolean {
@@ -25,10 +25,11 @@ function hasFinal(word: string): boolean {
   return ending === null ? digitsWithFinal.has(last) || latinFinal.test(word) : ending !== 0;
 }
 
-/** Returns true if the character ends in ㄹ, which takes the particle 로 just as a vowel does. */
-function hasRieul(last: string): boolean {
+/** Returns true if the word ends in ㄹ, which takes the particle 로 just as a vowel does. */
+function hasRieul(word: string): boolean {
+  const last = word.slice(-1);
   const ending = finalConsonantIndex(last);
-  return ending === null ? digitsWithRieul.has(last) || /l/i.test(last) : ending === rieul;
+  return ending === null ? digitsWithRieul.has(last) || /(l|.le)$/i.test(word) : ending === rieul;
 }
 
 export const particlePairs = ['은/는', '이/가', '을/를', '과/와', '으로/로'] as const;
@@ -40,6 +41,6 @@ export const particlePairs = ['은/는', '이/가', '을/를', '과/와', '으�
 export function appendKoreanParticle(word: string, pair: (typeof particlePairs)[number]): string {
   const [withFinal = '', without = ''] = pair.split('/');
   const spoken = stripSilentCharacters(word);
-  const isOpen = !hasFinal(spoken) || (pair === '으로/로' && hasRieul(spoken.slice(-1)));
+  const isOpen = !hasFinal(spoken) || (pair === '으로/로' && hasRieul(spoken));
   return word + (isOpen ? without : withFinal);
 }

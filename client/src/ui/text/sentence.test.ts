@@ -44,6 +44,8 @@ describe('sentences', () => {
       '3으로',
     ]);
     expect(appendKoreanParticle('와플', '이/가')).toBe('와플이');
+    expect(appendKoreanParticle('waffle', '이/가')).toBe('waffle이');
+    expect(appendKoreanParticle('waffle', '으로/로')).toBe('waffle로');
     expect(['Jung', 'Jack', 'kimbap', 'Mark'].map((word) => appendKoreanParticle(word, '이/가'))).toEqual([
       'Jung이',
       'Jack이',

@@ -81,8 +81,12 @@ export const evidence: typeof evidenceText.value = {
 
 const subject = (who: string | null): string => appendKoreanParticle(who ?? '내 노드', '이/가');
 
-const listSent = (parts: SentValues): string =>
-  parts.map(({ value, to }) => `${summarizeNames(to.map((name) => name ?? '나'))}에게는 ${value}`).join(', ');
+const listSent = (parts: SentValues, appendParticle: (value: string) => string): string =>
+  parts
+    .map(
+      ({ value, to }) => `${summarizeNames(to.map((name) => name ?? '나'))}에게는 ${appendParticle(value)}`,
+    )
+    .join(', ');
 
 const about = (predicate: string) => (names: readonly string[] | null) =>
   `${subject(names && summarizeNames(names))} ${predicate}`;
@@ -101,8 +105,9 @@ export const behaviour: typeof behaviourText.value = {
   needsColluders: (needed) => `노드 ${needed}개가 공모해야 공격을 시작합니다. 그보다 적으면 PBFT가 견딥니다.`,
   mayBreak: '공모하는 프라이머리는 다음 명령에서 일치성을 깰 수 있습니다.',
   needsLeader: '엔트리는 리더만 보내므로 팔로워는 거짓말할 기회가 없습니다.',
-  sent: (who, parts) => `${subject(who)} ${appendKoreanParticle(listSent(parts), '을/를')} 보냈습니다.`,
-  voted: (who, parts) => `${subject(who)} ${listSent(parts)}에 찬성한다고 알렸습니다.`,
+  sent: (who, parts) =>
+    `${subject(who)} ${listSent(parts, (value) => appendKoreanParticle(value, '을/를'))} 보냈습니다.`,
+  voted: (who, parts) => `${subject(who)} ${listSent(parts, (value) => `${value}에`)} 찬성한다고 알렸습니다.`,
   withheld: about('표를 보내지 않습니다.'),
   forged: '남의 이름으로 낸 표는 서명 검사에서 걸러지고, 자기 이름으로 낸 표만 인정됩니다.',
   unknown: '다른 요청',
