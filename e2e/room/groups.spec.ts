@@ -156,7 +156,7 @@ test('students choose their table, and the projector follows the teacher to the 
   await expect(projector.getByRole('heading', { name: 'Scan to join' })).toBeVisible();
   // No group has finished the first round, so its answer was hidden until the end.
   await press(teacher, 'Compare results');
-  await expect(projector.locator('.class-prediction')).toHaveText([/0$/, /✓ correct 3$/, /0$/]);
+  await expect(projector.locator('.class-prediction')).toHaveText([/0$/, /0$/, /✓ correct 3$/]);
   await press(teacher, '← Lobby');
   await expect(projector.getByRole('heading', { name: 'Scan to join' })).toBeVisible();
   const csv = await readDownload(teacher, () => press(teacher, 'Save the class record'));
