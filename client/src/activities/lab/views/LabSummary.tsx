@@ -32,12 +32,12 @@ export function LabSummary({ view }: LabViewProps) {
   const predicted = rounds.filter(({ prediction }) => prediction !== undefined);
   return (
     <main class="lab-text">
-      {predicted.length > 0 && (
-        <h2>{text.score(predicted.filter(({ isPredicted }) => isPredicted).length, predicted.length)}</h2>
-      )}
       <div class="lab-conclusion">
         <TextWithTerms text={driver.lab.text.value.conclusion} />
       </div>
+      {predicted.length > 0 && (
+        <h2>{text.score(predicted.filter(({ isPredicted }) => isPredicted).length, predicted.length)}</h2>
+      )}
       <ol class="lab-summary">
         {rounds.map((round, i) => (
           <li key={i}>
