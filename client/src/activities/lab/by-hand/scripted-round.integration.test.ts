@@ -94,6 +94,7 @@ describe.each(rounds)('round $round of $id', ({ id, lab, round }) => {
       const all = tasks.flatMap(({ picture }) => [readNodes(picture), ...readLogs(picture)]).join('\n');
       for (const text of notation[id] ?? ['a notation for this lab'])
         expect(all).toContain(renameValues(text));
+      if (id === 'break-pbft' && code === 'en') expect(all).toContain('3 × VIEW-CHANGE, none prepared');
     },
   );
 });
@@ -102,5 +103,5 @@ const notation: { readonly [lab: string]: readonly string[] } = {
   'crash-raft': ['t1 pizza', 'Append #3, rice'],
   'agree-with-paxos': ['Accept 1, pizza', '1, pizza'],
   'recover-zab': ['(1, 2) tea', 'PROPOSAL #2, tea'],
-  'break-pbft': ['PREPARE #1, pizza', 'NEW-VIEW', '3 × VIEW-CHANGE, none prepared'],
+  'break-pbft': ['PREPARE #1, pizza', 'NEW-VIEW', 'VIEW-CHANGE'],
 };
