@@ -3,9 +3,9 @@
 import { evictOldest } from '@quorate/protocols/core';
 import type * as v from 'valibot';
 import type { Tagged } from '../../sdk/index.js';
-import { type Cause, first, last, receives, receivesRequest, sends, starts } from '../harness/cause.js';
+import { first, last, receives, receivesRequest, sends, starts } from '../harness/cause.js';
 import { defineFormat, requestIdSchema, shortText } from '../harness/formats.js';
-import type { Checker, LateViolation, NodeRules, Step, Violation } from '../harness/types.js';
+import type { Cause, Checker, LateViolation, NodeRules, Step, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import { History, NodeHistory } from './history.js';
 import { checkEmitted, listSends, quote, type ViolationText } from './rules.js';

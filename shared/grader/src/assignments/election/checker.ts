@@ -1,18 +1,7 @@
 import { evictOldest } from '@quorate/protocols/core';
 import { getMajority, listSends } from '../common/rules.js';
-import {
-  atStep,
-  type Cause,
-  type Causes,
-  first,
-  last,
-  outputs,
-  receives,
-  sends,
-  setsTimeout,
-  starts,
-} from '../harness/cause.js';
-import type { Checker, LateViolation, Violation } from '../harness/types.js';
+import { atStep, first, last, outputs, receives, sends, setsTimeout, starts } from '../harness/cause.js';
+import type { Cause, Causes, Checker, LateViolation, Violation } from '../harness/types.js';
 import { type ElectionStep, type ElectionText, isFromLeader, type TermMessage } from './rules.js';
 
 /** Maximum number of terms whose leader is remembered in a live cluster. */

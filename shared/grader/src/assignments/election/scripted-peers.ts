@@ -1,6 +1,7 @@
 import { pickRandom } from '@quorate/protocols/core';
 import { getMajority, listSends } from '../common/rules.js';
-import { type Causes, first, last, receives, setsTimeout } from '../harness/cause.js';
+import { first, last, receives, setsTimeout } from '../harness/cause.js';
+import type { Causes } from '../harness/types.js';
 import { requestsVotes } from './checker.js';
 import { type ElectionCluster, type ElectionDriver, recoveryMs } from './driver.js';
 import { type ElectionText, isFromLeader, type TermMessage } from './rules.js';

@@ -4,11 +4,7 @@
  */
 
 import type { NodeAction } from '../../sdk/index.js';
-import type { HarnessText } from './text.js';
-import type { Step } from './types.js';
-
-/** Why a step is a failure's cause. It selects the sentence that is displayed with the step. */
-export type CauseReason = keyof HarnessText['causes'];
+import type { Cause, CauseReason, Step, StepPattern } from './types.js';
 
 /** The reasons that blame a call. The others are about something missing, which has no source line. */
 const blamingReasons: readonly CauseReason[] = [
@@ -20,30 +16,6 @@ const blamingReasons: readonly CauseReason[] = [
   'timeoutChoice',
   'stoppedTimer',
 ];
-
-/**
- * Describes steps by some of their fields. An array matches one that has these elements among others, and a function
- * matches a value for which it returns true.
- */
-export type StepPattern = {
-  readonly input?: object;
-  /** One of the step's actions. */
-  readonly action?: object;
-  readonly fromMs?: number;
-  readonly toMs?: number;
-};
-
-/** The first or last step of a node that matches any of the patterns. */
-export type Cause = {
-  readonly reason: CauseReason;
-  readonly pick: 'first' | 'last';
-  /** Null for any node. */
-  readonly node: string | null;
-  readonly patterns: readonly StepPattern[];
-};
-
-/** The first cause that matches a step is displayed. */
-export type Causes = readonly [Cause, ...Cause[]] | readonly [...Cause[], Cause];
 
 export function first(reason: CauseReason, node: string | null, ...patterns: StepPattern[]): Cause {
   return { reason, pick: 'first', node, patterns };

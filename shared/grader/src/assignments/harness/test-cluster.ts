@@ -11,12 +11,12 @@ import {
   type Tagged,
 } from '../../sdk/index.js';
 import { RunBudget } from './budget.js';
-import type { Causes } from './cause.js';
 import { checkFormats, type Formats, type MessageOf, type RequestOf, type StepOf } from './formats.js';
 import { TestNetwork } from './network.js';
 import { type RecordingOptions, RunRecorder } from './recorder.js';
 import type { HarnessText } from './text.js';
 import type {
+  Causes,
   Checker,
   Envelope,
   LateViolation,

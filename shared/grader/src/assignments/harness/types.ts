@@ -1,5 +1,5 @@
 import type { LogAction, NodeAction, NodeInput, NodeState, Tagged } from '../../sdk/index.js';
-import type { CauseReason, Causes } from './cause.js';
+import type { HarnessText } from './text.js';
 
 /** One call of a handler, as seen from outside the node. Checkers see nothing else. */
 export type Step<Message = Tagged, Body extends Tagged = Tagged, Output = Tagged> = {
@@ -30,6 +30,33 @@ export type Violation = CallSite & {
   /** What the program logged, if it failed while it was being loaded. */
   readonly logs?: readonly LogAction[];
 };
+
+/** Why a step is a failure's cause. It selects the sentence that is displayed with the step. */
+export type CauseReason = keyof HarnessText['causes'];
+
+/**
+ * Describes steps by some of their fields. An array matches one that has these elements among others, and a function
+ * matches a value for which it returns true.
+ */
+export type StepPattern = {
+  readonly input?: object;
+  /** One of the step's actions. */
+  readonly action?: object;
+  readonly fromMs?: number;
+  readonly toMs?: number;
+};
+
+/** The first or last step of a node that matches any of the patterns. */
+export type Cause = {
+  readonly reason: CauseReason;
+  readonly pick: 'first' | 'last';
+  /** Null for any node. */
+  readonly node: string | null;
+  readonly patterns: readonly StepPattern[];
+};
+
+/** The first cause that matches a step is displayed. */
+export type Causes = readonly [Cause, ...Cause[]] | readonly [...Cause[], Cause];
 
 /** A violation that is found after the step that caused it, such as a missed deadline. */
 export type LateViolation = Violation & { readonly causes: Causes };

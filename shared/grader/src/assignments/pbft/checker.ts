@@ -1,16 +1,7 @@
 import { quote, type ViolationText } from '../common/rules.js';
-import {
-  type Causes,
-  first,
-  last,
-  outputs,
-  receives,
-  receivesRequest,
-  type StepPattern,
-  sends,
-} from '../harness/cause.js';
+import { first, last, outputs, receives, receivesRequest, sends } from '../harness/cause.js';
 import { formatValue } from '../harness/describe.js';
-import type { Checker, LateViolation, Violation } from '../harness/types.js';
+import type { Causes, Checker, LateViolation, StepPattern, Violation } from '../harness/types.js';
 import {
   formatMessage,
   highWatermark,

@@ -1,7 +1,8 @@
 /* Tests of when one replica leaves its view. The rules reject a view change that comes too early. */
 
 import { nextBoolean, nextInt, pickRandom } from '@quorate/protocols/core';
-import { atStep, type Causes, clearsTimer, first, last, receives, setsTimeout } from '../harness/cause.js';
+import { atStep, clearsTimer, first, last, receives, setsTimeout } from '../harness/cause.js';
+import type { Causes } from '../harness/types.js';
 import { type Cluster, Peers } from './adversary.js';
 import { type Message, type PbftStep, reactionMs, timeoutMs } from './formats.js';
 import type { PbftText } from './text.js';

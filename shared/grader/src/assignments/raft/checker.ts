@@ -2,18 +2,9 @@ import { clipText } from '@quorate/protocols/core';
 import * as v from 'valibot';
 import { listSends, type ViolationText } from '../common/rules.js';
 import { ElectionChecker } from '../election/checker.js';
-import {
-  type Cause,
-  type Causes,
-  first,
-  last,
-  outputs,
-  receives,
-  receivesRequest,
-  sends,
-} from '../harness/cause.js';
+import { first, last, outputs, receives, receivesRequest, sends } from '../harness/cause.js';
 import { formatValue } from '../harness/describe.js';
-import type { Checker, LateViolation, Violation } from '../harness/types.js';
+import type { Cause, Causes, Checker, LateViolation, Violation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import {
   type Command,

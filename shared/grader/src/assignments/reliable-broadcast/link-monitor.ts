@@ -1,8 +1,8 @@
 import { listSends, quote, type ViolationText } from '../common/rules.js';
 import { expectCompletion, secondWithSlackMs } from '../common/workload.js';
-import { atStep, type Cause, first, last, receives, sends } from '../harness/cause.js';
+import { atStep, first, last, receives, sends } from '../harness/cause.js';
 import type { StepOf } from '../harness/formats.js';
-import type { LateViolation } from '../harness/types.js';
+import type { Cause, LateViolation } from '../harness/types.js';
 import type { AssignmentsText } from '../languages.js';
 import { type BroadcastCluster, deadlineMs, type formats } from './formats.js';
 
