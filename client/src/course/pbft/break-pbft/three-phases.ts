@@ -63,7 +63,11 @@ const checkNewView: ScriptStep<State> = {
       without(replicas, 'n2').map(async (node) => {
         // A NEW-VIEW refers to its VIEW-CHANGEs by their digests.
         await run.deliver(node, 'ViewChange', without(firstBackups, node));
-        return run.deliver(node, 'NewView', ['n2'], ({ after }) => hasEnteredView(readState(after)));
+        const turn = await run.deliver(node, 'NewView', ['n2'], ({ after }) =>
+          hasEnteredView(readState(after)),
+        );
+        // The old primary's own VIEW-CHANGE leaves only now, and is no answer to the NEW-VIEW.
+        return { ...turn, sent: [] };
       }),
     ),
   story: (nameOf) => taskText.value.check.story(nameOf('n2')),
