@@ -40,7 +40,7 @@ export const paxosQuiz: typeof text.value = {
     },
     propose: {
       statement:
-        '정족수의 약속을 기다립니다. 약속에 담긴 값 중 제안 번호가 가장 큰 값을 제안하고, 담긴 값이 없을 때만 내 값을 제안합니다.',
+        '쓴 적 없는 제안 번호로 정족수의 약속을 받은 뒤, 값을 하나만 제안합니다. 약속에 담긴 값 중 제안 번호가 가장 큰 값을 고르고, 담긴 값이 없을 때만 내 값을 씁니다.',
       source: source('2a'),
     },
     accept: {

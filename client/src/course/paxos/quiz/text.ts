@@ -42,7 +42,7 @@ export const text = defineText('paxosQuiz', {
     },
     propose: {
       statement:
-        'Wait for a quorum’s promises. Propose the reported value with the highest ballot, or your own if none is reported.',
+        'Wait for a quorum’s promises for this ballot, which you have never used before. Propose one value: the reported one with the highest ballot, or your own if there is none.',
       source: source('2a'),
     },
     accept: {

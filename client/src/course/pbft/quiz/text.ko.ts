@@ -49,8 +49,8 @@ export const pbftQuiz: typeof text.value = {
   rules: {
     prePrepare: {
       statement:
-        '현재 뷰의 프라이머리가 보낸 PRE-PREPARE만 수락하고, 한 뷰에서는 순번마다 다이제스트를 하나만 수락합니다. 새 뷰는 NEW-VIEW로 시작하며, 거기 담긴 PRE-PREPARE가 VIEW-CHANGE 2f + 1개와 맞는지 검증합니다.',
-      source: `${paper} 4.2절`,
+        '현재 뷰의 프라이머리가 보낸 PRE-PREPARE만 수락하고, 한 뷰에서는 순번마다 다이제스트를 하나만 수락합니다. 새 뷰는 NEW-VIEW로 시작하며, 거기 담긴 PRE-PREPARE가 그 뷰를 요청한 레플리카 2f + 1개의 VIEW-CHANGE와 맞는지 검증합니다.',
+      source: `${paper} 4.2절, 4.4절`,
     },
     prepared: {
       statement:
@@ -64,7 +64,7 @@ export const pbftQuiz: typeof text.value = {
     },
     viewChange: {
       statement:
-        '내 타이머가 만료되거나 다른 레플리카 f + 1개가 더 높은 뷰를 요청하면 뷰 변경에 참여합니다. VIEW-CHANGE에는 내 노드에서 prepared 상태가 된 요청을 담습니다.',
+        '내 타이머가 만료되거나 다른 레플리카 f + 1개가 더 높은 뷰를 요청하면 뷰 변경에 참여합니다. 이전 뷰에서는 더 투표하지 않고, prepared 상태가 된 적이 있는 요청을 모두 증거와 함께 보고합니다.',
       source: `${paper} 4.4절, 4.5.2절`,
     },
   },

@@ -46,8 +46,8 @@ export const text = defineText('pbftQuiz', {
   rules: {
     prePrepare: {
       statement:
-        'Accept a PRE-PREPARE only from the primary of your view, and only one digest per sequence number in that view. A new view starts with a NEW-VIEW, whose PRE-PREPAREs you check against its 2f + 1 VIEW-CHANGEs.',
-      source: `${paper}, section 4.2`,
+        'Accept a PRE-PREPARE only from the primary of your view, and only one digest per sequence number in that view. A new view starts with a NEW-VIEW, whose PRE-PREPAREs you check against 2f + 1 replicas’ VIEW-CHANGEs for that view.',
+      source: `${paper}, sections 4.2 and 4.4`,
     },
     prepared: {
       statement:
@@ -61,7 +61,7 @@ export const text = defineText('pbftQuiz', {
     },
     viewChange: {
       statement:
-        'Join a view change when your timer expires, or when f + 1 other replicas have asked for a later view. Your VIEW-CHANGE reports what you have prepared.',
+        'Join a view change when your timer expires, or when f + 1 other replicas have asked for a later view. Stop voting in the old view, and report everything that you have prepared, with proof.',
       source: `${paper}, sections 4.4 and 4.5.2`,
     },
   },

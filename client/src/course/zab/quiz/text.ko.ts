@@ -89,14 +89,15 @@ export const zabQuiz: typeof text.value = {
       source: `${paper}, 3단계`,
     },
     commit: {
-      statement: '정족수가 저장한 제안을 zxid 순서대로 커밋합니다. 정족수에는 리더 자신도 포함됩니다.',
+      statement:
+        '정족수와 동기화를 마친 뒤, 정족수가 저장한 제안을 zxid 순서대로 커밋합니다. 정족수에는 리더 자신도 포함됩니다.',
       source: `${paper}, 3단계`,
     },
   },
   questions: {
     higherEpoch: (facts) => ({
       ...askEpoch(facts),
-      explanation: `에포크 ${josa(`${facts.epoch}`, '은/는')} ${facts.acceptedEpoch}보다 높습니다. 디스크에 기록하고 현재 에포크와 마지막 zxid로 응답합니다(ACK-E). 이제부터 그보다 낮은 에포크는 모두 거절합니다.`,
+      explanation: `에포크 ${josa(`${facts.epoch}`, '은/는')} ${facts.acceptedEpoch}보다 높습니다. 디스크에 기록하고, 마지막으로 동기화한 에포크와 마지막 zxid로 응답합니다(ACK-E). 이제부터 그보다 낮은 에포크는 모두 거절합니다.`,
     }),
     lowerEpoch: (facts) => ({
       ...askEpoch(facts),

@@ -88,14 +88,15 @@ export const text = defineText('zabQuiz', {
       source: `${paper}, phase 3`,
     },
     commit: {
-      statement: 'Commit proposals in zxid order, each once a quorum has stored it. The leader counts too.',
+      statement:
+        'After synchronizing a quorum, commit proposals in zxid order, each once a quorum has stored it. The leader counts too.',
       source: `${paper}, phase 3`,
     },
   },
   questions: {
     higherEpoch: (facts: EpochSituation) => ({
       ...askEpoch(facts),
-      explanation: `Epoch ${facts.epoch} is higher than ${facts.acceptedEpoch}. You write it to disk and reply with your current epoch and last zxid (ACK-E). From now on, you reject all earlier epochs.`,
+      explanation: `Epoch ${facts.epoch} is higher than ${facts.acceptedEpoch}. You write it to disk and reply with your last synchronized epoch and last zxid (ACK-E). From now on, you reject all earlier epochs.`,
     }),
     lowerEpoch: (facts: EpochSituation) => ({
       ...askEpoch(facts),
