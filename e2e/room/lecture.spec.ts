@@ -63,7 +63,7 @@ test('a lesson, a lab and the record take at most 20 clicks, all in view, and ea
 
   await test.step('a lesson with a poll', async () => {
     await click('Teach a lesson…');
-    await click('Leader election');
+    await click(/^Leader election/);
     while ((await waitForStep(teacher)) < 4) await advance();
     await expect(projector.locator('.scene-title')).toContainText('heartbeats');
     await expect(projector.getByText('who becomes the leader?')).toBeVisible();
