@@ -125,7 +125,7 @@ test('a lesson, a lab and the record take at most 20 clicks, all in view, and ea
     await click('Start PBFT');
     await click(getNode(teacher, 'Jun'));
     await click(teacher.getByRole('dialog').getByRole('button', { name: 'Byzantine' }));
-    await click(/^Equivocat/);
+    await click(/^Lie /);
     await expect(getByzantineNodes(ada)).toHaveCount(1, stepTimeout);
     const { speed } = await host.status();
     await teacher.evaluate(() => window.quorate.speed.set(1));
