@@ -1,6 +1,7 @@
 import { formatRoute } from '../../../ui/platform/routes.js';
 import type { CourseEntry } from '../../lesson/lesson.js';
 import { quizText } from '../text.js';
+import './quiz.css';
 
 type Props = {
   /** The paper and its section. */
