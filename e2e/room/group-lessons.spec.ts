@@ -111,5 +111,6 @@ test('a teacher opens a group’s lesson, and compares the answers to its reword
   await expect(teacher.locator('.lesson-poll')).toContainText(question, stepTimeout);
   await teacher.getByRole('button', { name: '← All groups' }).click();
   await teacher.getByRole('button', { name: /^Compare/ }).click();
-  await expect(teacher.getByRole('heading', { name: question })).toBeVisible();
+  // Each table has its own names, so the comparison numbers the nodes.
+  await expect(teacher.getByRole('heading', { name: /^Can Node \d win\?$/ })).toBeVisible();
 });
