@@ -92,10 +92,15 @@ function findHiddenTeaching(): string[] {
     selectors.filter((selector) => ![...document.querySelectorAll(selector)].every(isInView));
   const scene = ['.scene-title', '.scene > .figure'];
   const controls = '.step-question:enabled, .experiment-control';
+  // Alone, a learner reads from the start of the text, and the control may continue below the screen.
+  const isUnread =
+    document.querySelector('.lesson-title-bar') !== null && document.querySelector('.trial-list li') === null;
   const first = document.querySelector(controls)
-    ? [controls]
+    ? [isUnread ? '.lesson-step > :is(.prediction-feedback, .step-body):first-child' : controls]
     : ['.prediction-feedback', '.step-body:first-child', '.lesson-buttons:not(:empty)'];
   const problems = listHidden(...scene, ...first).map((part) => `${part} is out of view`);
+  if ((document.querySelector(controls)?.getBoundingClientRect().top ?? 0) > innerHeight - 20)
+    problems.push('nothing shows that a control follows the text');
   const top = scrollY;
   for (const text of ['.prediction-feedback', '.step-body', '.step-question']) {
     document.querySelector(text)?.scrollIntoView({ block: 'nearest' });

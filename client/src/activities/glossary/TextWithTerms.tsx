@@ -24,12 +24,16 @@ export function TextWithTerms({ text, children }: Props) {
         {children}
         {pieces.map((piece, i) => {
           // Preact rewrites an empty text node in every render, and the browser then produces a frame.
-          if (piece.kind === 'plain') return piece.text.slice(getTermSuffix(pieces, i - 1).length) || null;
+          if (piece.kind === 'plain') {
+            const end = piece.text.length - getTermPrefix(pieces, i + 1).length;
+            return piece.text.slice(getTermSuffix(pieces, i - 1).length, end) || null;
+          }
           if (piece.kind === 'quote') return <strong key={i}>{colourValue(piece.text)}</strong>;
           if (piece.kind !== 'term') return <NodeName key={i} name={piece.text} />;
           const isOpen = piece.id === openId;
           return (
             <span key={i} class="glossary-word">
+              {getTermPrefix(pieces, i) || null}
               <button
                 type="button"
                 class="glossary-term"
@@ -50,6 +54,13 @@ export function TextWithTerms({ text, children }: Props) {
       )}
     </>
   );
+}
+
+/** Returns the opening bracket that directly precedes the glossary term at `index`, or an empty string. */
+function getTermPrefix(pieces: readonly TextPiece[], index: number): string {
+  const [previous, term] = [pieces[index - 1], pieces[index]];
+  // A piece without a space is already the suffix of any term before it.
+  return term?.kind === 'term' && previous?.kind === 'plain' && /\s.*\($/s.test(previous.text) ? '(' : '';
 }
 
 /**

@@ -9,7 +9,7 @@ const english = {
   intro:
     'Run Raft, Paxos or PBFT between real browser tabs, alone or with friends. Crash the leader, split the network, tell lies, and see what survives.',
   noAccount: 'No account.\nFriends join by QR code.',
-  learnAbout: 'Predict, then switch a rule off and watch it fail.',
+  learnAbout: 'A course: predict, then switch a rule off and watch.',
   hostAbout: 'Tables of phones, each with its own cluster.',
   writeAbout: 'Get the shortest run that breaks your code.',
   hostButton: 'Host a class',

@@ -17,6 +17,8 @@ type Props = {
   readonly step: number;
   /** Whether the figure is playing, and must therefore stay in view. */
   readonly isPlaying?: boolean;
+  /** Whether the reader has yet to read the step's text. A phone then does not scroll past it to the control. */
+  readonly isUnread?: boolean;
   readonly heading: ComponentChildren;
   readonly scene: ComponentChildren;
   /** The step's text, and its question or control. */
@@ -32,7 +34,8 @@ export function useIsUpright(): boolean {
 }
 
 /** Places a lesson's text beside its figure or, on a phone, below it. */
-export function LessonLayout({ step, isPlaying = false, heading, scene, children, after, buttons }: Props) {
+export function LessonLayout(props: Props) {
+  const { step, isPlaying = false, isUnread = false, heading, scene, children, after, buttons } = props;
   const isUpright = useIsUpright();
   const main = useRef<HTMLElement>(null);
   const content = useSize<HTMLDivElement>();
@@ -46,7 +49,8 @@ export function LessonLayout({ step, isPlaying = false, heading, scene, children
     main.current?.removeAttribute('data-scrolls');
     main.current?.toggleAttribute('data-scrolls', document.documentElement.scrollHeight > innerHeight);
     // An open definition has scrolled itself into view.
-    if (isPlaying || !find('.glossary-definition')) scrollTo({ top: chooseScrollTop(isPlaying), behavior });
+    if (isPlaying || !find('.glossary-definition'))
+      scrollTo({ top: chooseScrollTop(isPlaying, isUnread), behavior });
   }, [step, isPlaying, content.size]);
   // A new question takes the focus, so that Tab leads to its first choice.
   const question = useRef<HTMLElement | null | undefined>(null);
@@ -81,7 +85,7 @@ export function LessonLayout({ step, isPlaying = false, heading, scene, children
  * Returns the page's scroll position on a phone. The text starts below the scene, and a room's top bar scrolls
  * away. The page scrolls further only to show a question or an experiment's control.
  */
-function chooseScrollTop(isPlaying: boolean): number {
+function chooseScrollTop(isPlaying: boolean, isUnread: boolean): number {
   const measure = (selector: string, edge: 'top' | 'bottom'): number => {
     const box = document.querySelector(selector)?.getBoundingClientRect();
     return box?.height ? scrollY + box[edge] : 0;
@@ -93,7 +97,7 @@ function chooseScrollTop(isPlaying: boolean): number {
   const sceneBottom = scene.offsetHeight + (isPinned ? Number.parseFloat(top) : 0);
   const start = measure('.step-scroller', 'top') - sceneBottom;
   const control = '.step-question:enabled, .experiment-control';
-  if (document.querySelector(control) === null || (isPlaying && !isPinned)) return start;
+  if (isUnread || document.querySelector(control) === null || (isPlaying && !isPinned)) return start;
   const aboveControl = measure(control, 'top') - (isPinned ? sceneBottom : 0);
   // The takeaway is below the control, and takes the place of the experiment's instructions.
   if (isPinned && document.querySelector('.takeaway[open]') !== null) return aboveControl;

@@ -68,6 +68,9 @@ export function LessonPage({ session, actions, nextLink }: PageProps) {
         heading={!isUpright && heading}
         scene={<SoloScene {...{ session, actions, scene, experiment, controls }} />}
         isPlaying={isRunning || experiment?.isPlaying === true}
+        isUnread={
+          experiment === null ? choices[scene.step] === undefined : experiment.chosen.value === undefined
+        }
         after={
           experiment !== null && (
             <>

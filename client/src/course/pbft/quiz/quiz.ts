@@ -150,9 +150,9 @@ export const pbftQuiz = defineQuiz({
   setUp,
   cases,
   rules: {
-    prePrepare: [['afterGap'], ['conflicting'], ['oldView']],
+    prePrepare: [['conflicting'], ['oldView']],
     prepared: [['secondPrepare'], ['primaryPrepare'], ['otherDigest']],
-    committed: [['secondCommit'], ['thirdCommit']],
+    committed: [['secondCommit'], ['thirdCommit'], ['afterGap']],
     viewChange: [['firstViewChange'], ['secondViewChange']],
   },
   lessons: {

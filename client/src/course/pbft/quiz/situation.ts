@@ -16,7 +16,7 @@ export type Message = {
   /** The sender's name, or null if the learner's own node sent the message. */
   readonly from: string | null;
   readonly view: number;
-  /** The sequence number and the start of the digest, or null for a VIEW-CHANGE. */
+  /** The sequence number and the digest, or null for a VIEW-CHANGE. */
   readonly request: { readonly sequence: number; readonly digest: string } | null;
 };
 
@@ -31,9 +31,6 @@ export type PbftSituation = {
   readonly log: readonly Message[];
   readonly answer: 'yes' | 'no';
 };
-
-/** Number of hex digits of a digest that a question shows. */
-const digestLength = 4;
 
 /** For each kind of message, whether the learner's node took the step that the message can trigger. */
 const hasAdvanced: { readonly [kind in Kind]: (captured: CapturedMessage) => boolean } = {
@@ -58,12 +55,19 @@ export async function captureMessage(
     // A multicast appears once for each receiver.
     return event.type === 'sent' && event.to === leader ? (readMessage(event.info, null) ?? []) : [];
   });
+  const log = toLog(earlier.filter(({ request }) => request?.sequence === message.request?.sequence));
+  // Letters are easier to compare than hashes.
+  const digests = [...new Set([...log, message].map(({ request }) => request?.digest))];
+  const abbreviate = ({ request, ...rest }: Message): Message => ({
+    ...rest,
+    request: request && { ...request, digest: 'ABCD'.charAt(digests.indexOf(request.digest)) },
+  });
   return {
-    message,
+    message: abbreviate(message),
     view,
     primary: nameOf(stage, leader),
     executed: Number(detail['executed']),
-    log: toLog(earlier.filter(({ request }) => request?.sequence === message.request?.sequence)),
+    log: log.map(abbreviate),
     answer: hasAdvanced[link.kind](captured) ? 'yes' : 'no',
   };
 }
@@ -83,7 +87,7 @@ function readMessage(
   if (type === undefined) return null;
   const request = {
     sequence: Number(summary['sequence']),
-    digest: String(summary['digest']).slice(0, digestLength),
+    digest: String(summary['digest']),
   };
   return { type, from, view, request: type === 'VIEW-CHANGE' ? null : request };
 }

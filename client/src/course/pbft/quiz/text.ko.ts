@@ -43,13 +43,13 @@ export const pbftQuiz: typeof text.value = {
   glossaryTitle: '뷰, 순번, 다이제스트란?',
   glossary: [
     '뷰(view)마다 레플리카 하나가 프라이머리이고 나머지는 백업입니다. 프라이머리를 포함해 최대 f개가 비잔틴일 수 있습니다.',
-    '프라이머리는 요청마다 순번을 붙입니다. 메시지는 요청의 해시인 다이제스트(digest)로 요청을 가리킵니다.',
+    '프라이머리는 요청마다 순번을 붙입니다. 메시지는 요청의 해시인 다이제스트(digest)로 요청을 가리킵니다. 여기서는 다이제스트를 알파벳 한 글자로 적습니다.',
     '요청은 pre-prepare, prepare, commit의 세 단계를 거칩니다. 레플리카는 수락한 메시지와 자기가 보낸 메시지를 로그에 남깁니다.',
   ],
   rules: {
     prePrepare: {
       statement:
-        '현재 뷰의 프라이머리가 보낸 PRE-PREPARE만 수락하고, 한 뷰에서는 순번마다 다이제스트를 하나만 수락합니다. 새 뷰는 NEW-VIEW로 시작하며, 거기 담긴 PRE-PREPARE가 그 뷰를 요청한 레플리카 2f + 1개의 VIEW-CHANGE와 맞는지 검증합니다.',
+        '현재 뷰의 프라이머리가 보낸 PRE-PREPARE만 수락하고, 한 뷰에서는 순번마다 다이제스트를 하나만 수락합니다. 새 뷰는 NEW-VIEW로 시작하며, 백업은 그 안의 제안이 첨부된 VIEW-CHANGE와 맞는지 확인합니다. VIEW-CHANGE는 레플리카 2f + 1개가 그 뷰를 요청한 것이어야 합니다.',
       source: `${paper} 4.2절, 4.4절`,
     },
     prepared: {
@@ -59,12 +59,12 @@ export const pbftQuiz: typeof text.value = {
     },
     committed: {
       statement:
-        '요청이 prepared 상태이고, 레플리카 2f + 1개가 그와 일치하는 COMMIT을 보냈으면 실행합니다. 단, 앞 순번의 요청을 모두 실행한 뒤여야 합니다.',
+        '요청이 prepared 상태이고, 레플리카 2f + 1개가 그와 일치하는 COMMIT을 보냈으면 실행합니다. 단, 앞 순번의 요청을 모두 실행한 뒤여야 합니다. 순서를 지켜야 하는 것은 실행뿐입니다.',
       source: `${paper} 4.2절, committed-local 조건`,
     },
     viewChange: {
       statement:
-        '내 타이머가 만료되거나 다른 레플리카 f + 1개가 더 높은 뷰를 요청하면 뷰 변경에 참여합니다. 이전 뷰에서는 더 투표하지 않고, prepared 상태가 된 적이 있는 요청을 모두 증거와 함께 보고합니다.',
+        '내 타이머가 만료되거나 다른 레플리카 f + 1개가 더 높은 뷰를 요청하면 뷰 변경에 참여합니다. 더 낮은 뷰에서는 더 투표하지 않고, prepared 상태가 된 적이 있는 요청을 모두 증거와 함께 보고합니다.',
       source: `${paper} 4.4절, 4.5.2절`,
     },
   },

@@ -40,7 +40,7 @@ export const text = defineText('pbftQuiz', {
   glossaryTitle: 'What are views, sequence numbers and digests?',
   glossary: [
     'In each view, one replica is the primary and the others are backups. Up to f replicas may be Byzantine, including the primary.',
-    'The primary assigns a sequence number to each request. Messages name the request by its hash, the digest.',
+    'The primary assigns a sequence number to each request. Messages name the request by its hash, the digest, for which a letter stands here.',
     'A request goes through three phases: pre-prepare, prepare and commit. A replica logs the messages that it accepts and those that it sends.',
   ],
   rules: {
@@ -56,12 +56,12 @@ export const text = defineText('pbftQuiz', {
     },
     committed: {
       statement:
-        'Execute a prepared request after matching COMMITs from 2f + 1 replicas, and after all earlier requests.',
+        'Execute a prepared request after matching COMMITs from 2f + 1 replicas, and after all earlier requests. Only execution must be in order.',
       source: `${paper}, section 4.2, the predicate “committed-local”`,
     },
     viewChange: {
       statement:
-        'Join a view change when your timer expires, or when f + 1 other replicas have asked for a later view. Stop voting in the old view, and report everything that you have prepared, with proof.',
+        'Join a view change when your timer expires, or when f + 1 other replicas have asked for a later view. Stop voting in all lower views, and report everything that you have prepared, with proof.',
       source: `${paper}, sections 4.4 and 4.5.2`,
     },
   },

@@ -11,7 +11,7 @@ import { text } from './text.js';
 const columnCounts = { min: 4, max: 5 };
 
 /** Draws the learner's log above the sender's, as far as the incoming message reveals it. New entries have a frame. */
-export function LogComparison({ from, request: { last, entries }, log }: RaftSituation) {
+export function LogComparison({ from, request: { kind, last, entries }, log }: RaftSituation) {
   const ownEnd = log.at(-1)?.index ?? 0;
   const end = Math.max(1, ownEnd, last.index + entries.length);
   const count = clamp(end + 1 - Math.min(ownEnd, last.index), columnCounts.min, columnCounts.max);
@@ -31,7 +31,9 @@ export function LogComparison({ from, request: { last, entries }, log }: RaftSit
         panel={{ ...panel, minSize: { width: 360, height: 80 } }}
         description={describeLogRows(rows, indexes[0])}
       />
-      {last.term > 0 && <p class="muted">{text.value.figure.note(last.term)}</p>}
+      <p class="muted">
+        {text.value.figure.rows[kind]} {last.term > 0 && text.value.figure.note(last.term)}
+      </p>
     </>
   );
 }

@@ -34,7 +34,14 @@ export const raftQuiz: typeof text.value = {
     '리더(leader)는 새 엔트리를 자기 로그에 추가하고 팔로워(follower)에게 보냅니다.',
     '하트비트를 받지 못한 팔로워는 타임아웃되어 후보(candidate)가 됩니다. 선거마다 임기(term)가 1씩 늘어납니다.',
   ],
-  figure: { you: '나', note: (term) => `${josa(`t${term}`, '은/는')} 임기 ${term}의 엔트리라는 뜻입니다.` },
+  figure: {
+    you: '나',
+    note: (term) => `${josa(`t${term}`, '은/는')} 임기 ${term}의 엔트리라는 뜻입니다.`,
+    rows: {
+      RequestVote: '요청에는 후보의 마지막 엔트리의 인덱스와 임기만 담깁니다.',
+      AppendEntries: '메시지에는 테두리 친 엔트리와, 그 바로 앞 엔트리의 인덱스와 임기가 담깁니다.',
+    },
+  },
   rules: {
     terms: {
       statement: '더 높은 임기를 보면 그 임기의 팔로워가 됩니다. 더 낮은 임기의 요청은 거절합니다.',

@@ -33,7 +33,14 @@ export const text = defineText('raftQuiz', {
     'The leader appends new entries to its log and sends them to the followers.',
     'A follower that gets no heartbeat times out and becomes a candidate. Each election starts a new term: 1, 2, 3 and so on.',
   ],
-  figure: { you: 'You', note: (term: number) => `t${term} marks an entry from term ${term}.` },
+  figure: {
+    you: 'You',
+    note: (term: number) => `t${term} marks an entry from term ${term}.`,
+    rows: {
+      RequestVote: 'The request gives only the index and term of the candidate’s last entry.',
+      AppendEntries: 'The message has the framed entries, and the index and term of the entry before them.',
+    },
+  },
   rules: {
     terms: {
       statement:
