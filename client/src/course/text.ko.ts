@@ -51,7 +51,7 @@ export const paxosFigure: typeof paxosFigureText.value = {
   accepted: (ballot, value) => `(${ballot}, ${value}) 수락함`,
   acceptedNumber: (ballot) => `번호 ${ballot} 수락`,
   refusesLower: '작은 번호는 거절',
-  noHigherPromise: '큰 번호 약속 없음',
+  noHigherPromise: '더 큰 번호를 약속한 적 없음',
   noPromise: '약속한 적 없음',
   adopts: (value, ballots) => `${value} 채택: ${ballots.join(' > ')}`,
   backsOff: '재시도 전 대기',
@@ -88,7 +88,7 @@ export const raftFigure: typeof raftFigureText.value = {
 
 export const zabFigure: typeof zabFigureText.value = {
   epoch: (epoch) => `에포크 ${epoch}`,
-  accepted: (epoch) => `수락: ${epoch}`,
+  accepted: (epoch) => `에포크 ${epoch} 수락`,
   elected: '선출됨',
   isolated: '고립됨',
 };
@@ -101,7 +101,8 @@ export const pbftFigure: typeof pbftFigureText.value = {
   result: '결과',
   view: (view) => `뷰 ${view}`,
   voteNote: (quorum) => `원 안의 수: 일치하는 표(자기 표 포함). 정족수 ${quorum}표.`,
-  prepareSum: (name, received) => `${name}의 ${received + 2}표 = pre-prepare + 자기 표 + 받은 표 ${received}`,
+  prepareSum: (name, received) =>
+    `${name}의 ${received + 2}표 = pre-prepare + 자기 표${received === 0 ? '' : ` + 받은 표 ${received}`}`,
   prepared: 'prepared',
   noQuorum: '표 부족',
   executed: '실행함',

@@ -75,7 +75,7 @@ export const raftFigureText = defineText('raftFigure', {
 
 export const zabFigureText = defineText('zabFigure', {
   epoch: (epoch: number) => `epoch ${epoch}`,
-  accepted: (epoch: number) => `accepted ${epoch}`,
+  accepted: (epoch: number) => `accepted epoch ${epoch}`,
   elected: 'elected',
   isolated: 'partitioned',
 });
@@ -89,7 +89,7 @@ export const pbftFigureText = defineText('pbftFigure', {
   view: (view: number) => `view ${view}`,
   voteNote: (quorum: number) => `Circles: matching votes, own included. Quorum: ${quorum}.`,
   prepareSum: (name: string, received: number) =>
-    `${name}’s ${received + 2} = pre-prepare + own prepare + ${received} received`,
+    `${name}’s ${received + 2} = pre-prepare + own prepare${received === 0 ? '' : ` + ${received} received`}`,
   prepared: 'prepared',
   noQuorum: 'no quorum',
   executed: 'executed',

@@ -99,12 +99,18 @@ export function describePhases(run: TracedRun, sequence = 1, view = 0): readonly
   return [prePrepare, describeVoting('Prepare', 'prepares'), describeVoting('Commit', 'commits')];
 }
 
-/** Explains the circles, and adds up one backup's votes, because two of them have no arrow in the prepare phase. */
+/**
+ * Explains the circles, and adds up one backup's votes, because two of them have no arrow in the prepare phase.
+ * It prefers a backup that is alone with its request.
+ */
 export function explainVotes(run: TracedRun, sequence: number, view = 0): string {
   const text = pbftFigureText.value;
-  const backup = listProgress(run, sequence, view).findLast(
+  const backups = listProgress(run, sequence, view).filter(
     ({ at, prepares }) => at !== run.voters[view] && prepares >= 2,
   );
+  const backup =
+    backups.findLast((each) => backups.every((other) => other === each || other.digest !== each.digest)) ??
+    backups.at(-1);
   const sum = backup === undefined ? '' : text.prepareSum(run.nameOf(backup.at), backup.prepares - 2);
   return `${text.voteNote(byzantineQuorumSize(run.voters.length))}\n${sum}`;
 }

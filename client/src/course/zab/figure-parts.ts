@@ -71,10 +71,8 @@ function hasTruncated(run: TracedRun, node: NodeId, transaction: Transaction): b
 
 /** Returns a node with the last epoch that it has accepted. */
 export function describeNode(run: TracedRun, id: NodeId): Actor {
-  const { epoch, role, detail } = run.observe(id) ?? {};
-  // Until synchronization ends, the accepted epoch can differ from the current one.
-  const format = zabFigureText.value[detail?.['phase'] === 'broadcast' ? 'epoch' : 'accepted'];
-  const details = [epoch !== undefined && format(epoch)];
+  const { epoch, role } = run.observe(id) ?? {};
+  const details = [epoch !== undefined && zabFigureText.value.epoch(epoch)];
   return {
     ...run.node(id),
     tone: findValueTone(run.getAppliedCommand(id)),

@@ -42,15 +42,13 @@ export const bestEffort = defineLesson({
   steps: {
     algorithm: { figure: drawRetransmission },
     delivered: { figure: drawRetransmission },
-    halfway: { figure: (run) => drawCrash(run, 2) },
-    predict: { figure: (run) => drawCrash(run, 2), answer: 'neither' },
+    predict: { figure: (run) => drawCrash(run, 2), answer: 'never' },
     missed: { figure: (run, facts) => drawCrash(run, 2, facts !== undefined) },
     explore: {},
   },
   facts: {
     algorithm: commonFacts,
     delivered: commonFacts,
-    halfway: commonFacts,
     predict: commonFacts,
     missed: commonFacts,
   },
@@ -76,8 +74,7 @@ export const bestEffort = defineLesson({
 
     await stage.hold({ ...dataMessages, exceptTo: [reached, lossy] }, [sender]);
     await broadcastWithLoss(tea, [reached]);
-    yield { step: 'halfway', facts, task: { action: 'closeTab', nodes: [sender] } };
-    yield { step: 'predict', facts };
+    yield { step: 'predict', facts, task: { action: 'closeTab', nodes: [sender] } };
 
     // A retransmission may still be on the cut link.
     await letMessagesArrive(stage);

@@ -2,14 +2,14 @@ import { appendKoreanParticle as josa } from '../../../ui/text/josa.js';
 import type { text } from './text.js';
 
 export const whyConsensusLesson: typeof text.value = {
-  experiment: () => ({
+  experiment: ([, leftName, rightName]) => ({
     label: '늦출 메시지',
     formatValue: (delays) =>
       ({
-        clientA: 'A의 쓰기',
-        clientB: 'B의 쓰기',
-        near: '가까운 쪽으로 가는 쓰기',
-        far: '먼 쪽으로 가는 쓰기',
+        clientA: 'A가 보낸 두 개',
+        clientB: 'B가 보낸 두 개',
+        near: `A → ${leftName}, B → ${rightName}`,
+        far: `A → ${rightName}, B → ${leftName}`,
       })[delays],
     describe: ({ left, right }) =>
       left === right

@@ -5,14 +5,14 @@ import { defineText } from '../../../ui/text/language.js';
 export type Delays = 'clientA' | 'clientB' | 'near' | 'far';
 
 export const text = defineText('whyConsensusLesson', {
-  experiment: () => ({
+  experiment: ([, leftName, rightName]: readonly string[]) => ({
     label: 'Delayed messages',
     formatValue: (delays: Delays) =>
       ({
-        clientA: 'Client A’s',
-        clientB: 'Client B’s',
-        near: 'To the near replica',
-        far: 'To the far replica',
+        clientA: 'Both from A',
+        clientB: 'Both from B',
+        near: `A → ${leftName}, B → ${rightName}`,
+        far: `A → ${rightName}, B → ${leftName}`,
       })[delays],
     describe: ({ left, right }: ExperimentResult & NamedFacts<'left' | 'right'>) =>
       left === right

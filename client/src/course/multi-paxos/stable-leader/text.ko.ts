@@ -14,7 +14,7 @@ export const stableLeaderLesson: typeof text.value = {
     formatValue: (count) => `${count}회`,
     describe: ({ roundTrips }) => ({
       summary: `왕복 ${roundTrips}회`,
-      headline: `선거마다 1단계를 거치므로 명령 세 개에 왕복 ${roundTrips}회가 듭니다.`,
+      headline: `1단계 ${roundTrips - 3}회와 2단계 3회, 모두 왕복 ${roundTrips}회입니다.`,
     }),
   }),
 };

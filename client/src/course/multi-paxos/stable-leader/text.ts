@@ -14,7 +14,7 @@ export const text = defineText('stableLeaderLesson', {
     formatValue: (count: number) => `${count}`,
     describe: ({ roundTrips }: { readonly isViolation: boolean; readonly roundTrips: number }) => ({
       summary: `${roundTrips} round trips`,
-      headline: `With one phase 1 per election, three commands take ${roundTrips} round trips.`,
+      headline: `Three commands take ${roundTrips} round trips: ${roundTrips - 3} for phase 1, and 3 for phase 2.`,
     }),
   }),
 });

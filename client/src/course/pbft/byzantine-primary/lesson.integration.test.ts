@@ -28,6 +28,7 @@ testLesson(
     expect(at('prepared').labels).toEqual(
       expect.arrayContaining(['Byzantine', 'pizza', 'tea', 'prepared', 'no quorum']),
     );
+    expect(at('prepared').labels).toContainEqual(expect.stringMatching(/’s 2 = pre-prepare \+ own prepare$/));
     expect(
       at('viewChange')
         .notes('view-change')

@@ -101,7 +101,7 @@ function drawCluster(
     // There is no space for a candidate's vote count.
     const side = run.voters.filter((other) => !run.isCut(id, other)).length;
     const isSplit = node.isLeader && side < run.voters.length;
-    const reach = isSplit && text.value.figure.reaches(side, run.voters.length);
+    const reach = isSplit && text.value.figure[side === 1 ? 'alone' : 'inMajority'];
     // The logs show the values.
     return { ...node, value: undefined, details: [node.details?.[0], reach] };
   };

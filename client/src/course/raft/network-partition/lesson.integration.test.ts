@@ -18,7 +18,7 @@ testLesson('the entry of a leader in a minority is overwritten', networkPartitio
 
   const { notes, observe, labels } = at('overwritten');
   expect(notes('log-truncated')).toMatchObject([{ node: oldLeader, data: { from: 1 } }]);
-  expect(observe(oldLeader)?.role).toBe('follower');
+  expect(observe(oldLeader)).toMatchObject({ role: 'follower', lastIndex: 1 });
   expect(labels.filter((label) => /^t\d/.test(label))).toEqual(['t2 soup', 't1 tea', 't2 soup', 't2 soup']);
   expect(labels).toEqual(expect.arrayContaining(['partition healed', 'AppendEntries', 'OK']));
 

@@ -40,7 +40,7 @@ export const networkPartition = defineLesson({
     twoLeaders: { oldLeader: String, newLeader: String, term: Number },
     predict: commonFacts,
     overwritten: commonFacts,
-    explore: { tea: String, soup: String },
+    explore: commonFacts,
     conclusion: commonFacts,
   },
   async *play(stage) {
@@ -73,7 +73,7 @@ export const networkPartition = defineLesson({
     await stage.resume();
     await untilApplied(stage, 2, voters);
     yield { step: 'conclusion', facts };
-    yield { step: 'explore', facts: { tea, soup } };
+    yield { step: 'explore', facts };
   },
   experiment: {
     control: 'nodes',

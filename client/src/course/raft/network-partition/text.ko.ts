@@ -20,7 +20,8 @@ export const networkPartitionLesson: typeof text.value = {
     client: (letter) => `클라이언트 ${letter}`,
     newerTerm: '더 높은 임기',
     retry: (command) => `${command} 재시도`,
-    reaches: (count, total) => `${total}개 중 ${count}개 연결`,
+    alone: '혼자 고립됨',
+    inMajority: '과반수 쪽',
     unanswered: (command) => `${command}, OK 없음`,
   },
 };

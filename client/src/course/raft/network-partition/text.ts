@@ -23,7 +23,8 @@ export const text = defineText('networkPartitionLesson', {
     client: (letter: string) => `Client ${letter}`,
     newerTerm: 'higher term',
     retry: (command: string) => `retry ${command}`,
-    reaches: (count: number, total: number) => `reaches ${count} of ${total}`,
+    alone: 'reaches nobody',
+    inMajority: 'in the majority',
     unanswered: (command: string) => `${command}, no OK`,
   },
 });

@@ -8,7 +8,7 @@ import { sampleSize } from './sample-elections.js';
 import { type Sample, text } from './text.js';
 
 /** The terms after the first leader's. */
-const terms = [2, 3, 4];
+const terms = [2, 3];
 
 export function drawElections(run: TracedRun, maxMs: number): Figure {
   return [drawCluster(run, maxMs), drawVoteTable(run)];

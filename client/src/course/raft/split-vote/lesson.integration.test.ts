@@ -6,7 +6,7 @@ import { testExperiment, testLesson } from '../../../../testing/lessons/test-les
 import { splitVote } from './lesson.js';
 
 testLesson('equal timeouts split every vote, and randomized timeouts elect a leader', splitVote, (at) => {
-  const listRefusals = (step: 'predict' | 'repeated' | 'conclusion') =>
+  const listRefusals = (step: 'predict' | 'split' | 'conclusion') =>
     at(step)
       .notes('vote-refused')
       .map(({ data }) => [data['term'], data['reason']]);
@@ -15,9 +15,9 @@ testLesson('equal timeouts split every vote, and randomized timeouts elect a lea
   expect(at('split').labels).toEqual(
     expect.arrayContaining(['timeout: 150 ms', 'no: already voted', 'nobody']),
   );
-  expect(listRefusals('repeated')).toEqual([2, 2, 3, 3, 4, 4].map((term) => [term, 'already-voted']));
+  expect(listRefusals('split')).toEqual([2, 2, 3, 3].map((term) => [term, 'already-voted']));
 
-  expect(at('repeated').labels).toContain('Fixed timeouts');
+  expect(at('split').labels).toContain('Fixed timeouts');
   expect(at('randomized').labels).toContain('Random timeouts');
   const { facts, observe } = at('conclusion');
   expect(listRefusals('conclusion')).toEqual([]);

@@ -34,7 +34,6 @@ export const splitVote = defineLesson({
   steps: {
     predict: { figure: (run) => drawElections(run, minMs), answer: 'one' },
     split: { figure: (run) => drawElections(run, minMs) },
-    repeated: { figure: (run) => drawElections(run, minMs) },
     randomized: { figure: (run) => drawElections(run, maxMs) },
     conclusion: { figure: (run) => drawElections(run, maxMs) },
     explore: {},
@@ -42,7 +41,6 @@ export const splitVote = defineLesson({
   facts: {
     predict: { leader: String, first: String, second: String, minMs: Number },
     split: { first: String, second: String, term: Number },
-    repeated: { term: Number },
     explore: { sampleSize: Number },
     randomized: { leader: String, minMs: Number, maxMs: Number },
     conclusion: { early: String, late: String },
@@ -55,10 +53,8 @@ export const splitVote = defineLesson({
     yield { step: 'predict', facts: { leader, first, second, minMs } };
 
     await stage.crash(leader);
-    yield { step: 'split', facts: { first, second, term: await runElection(stage, [first, second]) } };
-
     await runElection(stage, [first, second]);
-    yield { step: 'repeated', facts: { term: await runElection(stage, [first, second]) } };
+    yield { step: 'split', facts: { first, second, term: await runElection(stage, [first, second]) } };
 
     const [newLeader, ...followers] = await startRaft(stage, 3);
     const formerEarly = stage.findFormerFact('conclusion', 'early');

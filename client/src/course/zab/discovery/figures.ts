@@ -14,6 +14,7 @@ import {
   labelMessages,
   listNodes,
   listTransactions,
+  showAsReady,
 } from '../figure-parts.js';
 import { text } from './text.js';
 
@@ -52,11 +53,13 @@ export function drawProposal(run: TracedRun): Figure {
         ]
       : [],
     describePromises(run),
-    { rows: [proposals.map((arrow) => ({ ...arrow, label })), outcomes] },
+    {
+      rows: [proposals.map((arrow) => ({ ...(isOvertaken ? showAsReady(arrow) : arrow), label })), outcomes],
+    },
     acks,
     isArrived ? [{ ...countAcks(run, acks), at: former }] : [],
     markAsFault(reply),
-    markAsFault(labelMessages(truncations, ({ summary }) => `TRUNC ${summary['keep']}`)),
+    markAsFault(labelMessages(truncations, () => text.value.figure.truncate(late.command))),
   ]);
 }
 
@@ -73,7 +76,7 @@ export function drawDiscovery(run: TracedRun): Figure {
   const comparisons =
     own && report
       ? [
-          labels.currentEpochs(`${report['currentEpoch']}`, `${own['currentEpoch']}`),
+          labels.synchronizedEpochs(`${report['currentEpoch']}`, `${own['currentEpoch']}`),
           labels.lastZxids(`${reporter} ${report['last']}`, `${leader} ${own['lastZxid']}`),
           labels.adopted(leader),
         ]

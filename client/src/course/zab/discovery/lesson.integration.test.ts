@@ -12,11 +12,11 @@ testLesson('nodes that have accepted a new epoch reject older ones', zabDiscover
     expect.arrayContaining([
       'CEPOCH 1',
       'ACK-E 1, (0, 0)',
-      'first, current epoch: 1 vs 1',
-      expect.stringMatching(/^then, last zxid: .+ \(0, 0\) vs .+ \(1, 1\)$/),
+      'last synchronized epoch: 1 vs 1',
+      expect.stringMatching(/^tied, so last zxid: .+ \(0, 0\) vs .+ \(1, 1\)$/),
     ]),
   );
-  expect(at('report').labels).not.toContain('epoch 2');
+  expect(at('report').labels).toContain('accepted epoch 2');
 
   const countReceivers = (step: 'predict' | 'rejected') =>
     at(step).events.filter(
@@ -33,9 +33,10 @@ testLesson('nodes that have accepted a new epoch reject older ones', zabDiscover
   expect(observe(former)).toMatchObject({ role: 'leading', commitIndex: 1 });
 });
 
-testExperiment(zabDiscovery, ({ value, result, run }) => {
+testExperiment(zabDiscovery, ({ value, result, run, labels }) => {
   const isOff = value === 'off';
   expect(result.isViolation).toBe(isOff);
+  expect(labels.includes('delete tea')).toBe(isOff);
   expect(run.messages('ClientResponses').filter(({ answer }) => answer === 'yes')).toHaveLength(
     isOff ? 2 : 1,
   );

@@ -43,7 +43,7 @@ export const zabDiscovery = defineLesson({
   facts: {
     delayed: { former: String, follower: String, oldEpoch: Number, tea: String },
     newEpoch: { elected: String, follower: String, epoch: Number },
-    report: { elected: String, follower: String },
+    report: { elected: String, follower: String, oldEpoch: Number, epoch: Number },
     predict: { former: String, elected: String, follower: String, tea: String },
     rejected: { former: String, elected: String, oldEpoch: Number, epoch: Number, tea: String },
     explore: { tea: String },
@@ -70,7 +70,7 @@ export const zabDiscovery = defineLesson({
     await report.release();
     await stage.resume();
     await untilPhase(stage, [elected], 'synchronization');
-    yield { step: 'report', facts: { elected, follower } };
+    yield { step: 'report', facts: { elected, follower, oldEpoch, epoch } };
 
     await stage.setFaults([]);
     yield { step: 'predict', facts: { former, elected, follower, tea } };

@@ -6,9 +6,10 @@ export const zabDiscoveryLesson: typeof text.value = {
     rejected: (epoch, accepted) => `${epoch} < ${accepted}: 거절`,
     adopted: (name) => `더 최신인 ${name}의 히스토리 채택`,
     delayed: 'PROPOSAL 지연',
+    truncate: (command) => `${command} 삭제 지시`,
     notFollower: '팔로워 아님',
-    currentEpochs: (reported, own) => `먼저 현재 에포크: ${reported} 대 ${own}`,
-    lastZxids: (reported, own) => `같으면 마지막 zxid: ${reported} 대 ${own}`,
+    synchronizedEpochs: (reported, own) => `마지막으로 동기화한 에포크: ${reported} 대 ${own}`,
+    lastZxids: (reported, own) => `같으므로 마지막 zxid: ${reported} 대 ${own}`,
   },
   experiment: () => ({
     label: '지난 에포크 거절',
@@ -16,7 +17,7 @@ export const zabDiscoveryLesson: typeof text.value = {
       isViolation
         ? {
             summary: '커밋된 쓰기 유실',
-            headline: `클라이언트가 OK를 받은 ${josa(tea, '이/가')} 새 에포크에서 삭제됩니다.`,
+            headline: `OK까지 받은 ${josa(tea, '이/가')} 새 리더에게 없어서 삭제됩니다.`,
           }
         : {
             summary: '제안 거절',

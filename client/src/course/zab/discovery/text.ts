@@ -5,9 +5,10 @@ export const text = defineText('zabDiscoveryLesson', {
     rejected: (epoch: number, accepted: number) => `${epoch} < ${accepted}: reject`,
     adopted: (name: string) => `${name}’s later history is used`,
     delayed: 'PROPOSAL delayed',
+    truncate: (command: string) => `delete ${command}`,
     notFollower: 'not a follower',
-    currentEpochs: (reported: string, own: string) => `first, current epoch: ${reported} vs ${own}`,
-    lastZxids: (reported: string, own: string) => `then, last zxid: ${reported} vs ${own}`,
+    synchronizedEpochs: (reported: string, own: string) => `last synchronized epoch: ${reported} vs ${own}`,
+    lastZxids: (reported: string, own: string) => `tied, so last zxid: ${reported} vs ${own}`,
   },
   experiment: () => ({
     label: 'Reject older epochs',
@@ -15,7 +16,7 @@ export const text = defineText('zabDiscoveryLesson', {
       isViolation
         ? {
             summary: 'committed write lost',
-            headline: `The client gets OK for ${tea}, and then the new epoch deletes it.`,
+            headline: `The client gets OK for ${tea}, but the new leader lacks it and has it deleted.`,
           }
         : { summary: 'proposal rejected', headline: `${tea} is rejected, and the client gets no OK.` },
   }),
