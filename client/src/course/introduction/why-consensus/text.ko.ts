@@ -8,8 +8,8 @@ export const whyConsensusLesson: typeof text.value = {
       ({
         clientA: 'A가 보낸 두 개',
         clientB: 'B가 보낸 두 개',
-        near: `A → ${leftName}, B → ${rightName}`,
-        far: `A → ${rightName}, B → ${leftName}`,
+        near: `A\u00a0→\u00a0${leftName}, B\u00a0→\u00a0${rightName}`,
+        far: `A\u00a0→\u00a0${rightName}, B\u00a0→\u00a0${leftName}`,
       })[delays],
     describe: ({ left, right }) =>
       left === right

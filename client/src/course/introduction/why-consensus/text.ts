@@ -11,8 +11,8 @@ export const text = defineText('whyConsensusLesson', {
       ({
         clientA: 'Both from A',
         clientB: 'Both from B',
-        near: `A → ${leftName}, B → ${rightName}`,
-        far: `A → ${rightName}, B → ${leftName}`,
+        near: `A\u00a0→\u00a0${leftName}, B\u00a0→\u00a0${rightName}`,
+        far: `A\u00a0→\u00a0${rightName}, B\u00a0→\u00a0${leftName}`,
       })[delays],
     describe: ({ left, right }: ExperimentResult & NamedFacts<'left' | 'right'>) =>
       left === right
