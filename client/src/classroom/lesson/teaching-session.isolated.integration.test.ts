@@ -132,7 +132,7 @@ describe('the teacher', () => {
   it('advances only one step by double-clicking Next', async () => {
     const sim = createClass(5);
     // This lesson reaches its question without running the cluster.
-    const quick = findLesson('best-effort') ?? expect.fail('no lesson');
+    const quick = findLesson('choosing-one-value') ?? expect.fail('no lesson');
     const step = Object.keys(quick.lesson.steps).indexOf('predict');
     const { session } = await teachLesson(sim, quick, sim.host, { step });
     const firstClick = session.next();
