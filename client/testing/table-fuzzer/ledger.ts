@@ -87,11 +87,17 @@ export class Ledger {
   /** Records a new run or activity that was requested at `pressedAtMs`. Overlapping presses take effect in either order. */
   recordChoice(author: VirtualTab, pressedAtMs: number): void {
     const { run, document } = author.room;
-    const { activity } = document?.groupWork?.assignment ?? {};
+    const { activity, serial } = document?.groupWork?.assignment ?? {};
+    const { teacher, teachers } = this.#table.room;
+    // A teacher's activity supersedes a student's choice without a notice, whichever was first.
+    const isSuperseded = ({ room }: VirtualTab): boolean =>
+      teacher !== undefined &&
+      !teachers.includes(author) &&
+      room.document?.groupWork?.assignment?.serial !== serial;
     const protocol = activity?.kind === 'protocol' ? (run?.protocol ?? activity.protocol) : undefined;
     const overlapping = this.#choice !== null && this.#choice.atMs >= pressedAtMs ? this.#choice : null;
     const isKept = (tab: VirtualTab): boolean =>
-      showsChoice(tab, activity?.kind, protocol) || overlapping?.isKept(tab) === true;
+      showsChoice(tab, activity?.kind, protocol) || isSuperseded(tab) || overlapping?.isKept(tab) === true;
     this.#choice = { author, description: protocol ?? 'the lab', atMs: this.#table.nowMs, isKept };
   }
 

@@ -114,6 +114,18 @@ test('a closed poll ignores an answer that was changed offline, and its author i
   await expect(sim.waitFor(jun.quorate.polls.answer(1))).rejects.toMatchObject({ code: 'no-poll' });
 });
 
+test.each([
+  ['ends', null],
+  ['replaces', raftActivity],
+])('a student alone at a table has lost no change when the teacher %s the lab', async (_, next) => {
+  const { sim, act, teacher } = await startClass(lab);
+  const kim = sim.tab(4).quorate;
+  await act(kim.groups.setLab({ ...initialProgress, revision: 1, phase: 'play' }));
+  await act(next === null ? teacher.groups.stop() : teacher.groups.start(next));
+  expect(kim.room().groupWork?.assignment?.activity.kind).toBe(next?.kind);
+  expect(kim.room().rejectedUpdates).toEqual([]);
+});
+
 test('a poll that is asked again, and a lab that is assigned again, start without answers', async () => {
   const { act, teacher, ada, jun } = await startClass(raftActivity);
   await act(ada.quorate.polls.open(lunch, { pausesRun: false }));

@@ -124,7 +124,7 @@ export abstract class DocumentReplica<Version extends AnyVersion> extends Receiv
 
   /**
    * Makes the pending controls lapse, because this tab now follows another document. `by` has signed the version that
-   * changes the activity, if one does. `replaced` is the version of this document that the change was made against.
+   * changes a study group's activity, if one does. `replaced` is the version of this document that the change was made against.
    */
   close(by: NodeId | null, replaced?: GroupAssignment['replaces']): void {
     const { self } = this.options;

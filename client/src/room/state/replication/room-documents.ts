@@ -1,4 +1,5 @@
 import type { NodeId } from '@quorate/protocols/core';
+import { formsStudyGroup } from '../../../api/seating.js';
 import type { Group, GroupAssignment } from '../../../api/types.js';
 import { Listeners } from '../../../net/index.js';
 import { isActivityChange } from '../changes/change-rules.js';
@@ -163,8 +164,10 @@ export class RoomDocuments {
       const history = this.#history.concat(visited?.lastSigned ?? []);
       this.group =
         key && this.#follow(new GroupDocumentReplica(this.#options, room, key, history, this.records));
-      const isSameActivity = key?.assignment === replaced?.key.assignment;
-      replaced?.close(isSameActivity ? null : room.signer, findSeenChanges(assignment, replaced));
+      // Only a study group's members compete to choose the activity. A teacher who ends one undoes nobody's change.
+      const isRival =
+        key?.assignment !== replaced?.key.assignment && formsStudyGroup(room.document.groupWork);
+      replaced?.close(isRival ? room.signer : null, findSeenChanges(assignment, replaced));
     }
     this.#isMember = this.groupOf(this.#options.self) !== null;
     if (this.group !== null) {
