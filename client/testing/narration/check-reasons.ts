@@ -44,8 +44,9 @@ const electionReasons: Claims = {
     hasWon(parts) && parts.a.log.some((entry) => entry?.prefix === `t${parts.n}` && entry.value === 'no-op'),
   '@ asked with ballot #, and a quorum promised to reject any lower ballot': (parts) =>
     parts.real.protocol === 'multi-paxos' && hasWon(parts),
-  'A quorum chose @: none of its voters has a later history, .*': ({ real, a }) =>
+  'A majority chose @, because none of them has a newer log': ({ real, a }) =>
     real.protocol === 'zab' && a.isLeader,
+  'Node ids break ties': ({ real }) => real.protocol === 'zab',
   '@ saw a higher term \\(election number\\) from @ and had to step down': ({ real, a, b }) =>
     real
       .listNotes('stepped-down', a.id)
@@ -131,8 +132,8 @@ const logReasons: Claims = {
 };
 
 const pbftReasons: Claims = {
-  'It orders the commands': ({ real }) => hasRole(real, 'primary'),
-  '# replicas tolerate (only )?# Byzantine nodes?(, which may send anything .*)?': ({ real, n, m }) =>
+  'The primary orders the commands': ({ real }) => hasRole(real, 'primary'),
+  '# replicas tolerate (only )?# Byzantine nodes?(, which may send anything)?': ({ real, n, m }) =>
     n === real.voters.length && m === Math.floor((n - 1) / 3),
   'A view change made @ the primary of view #': (parts) => parts.n > 0 && hasWon(parts),
   'A quorum \\(# of #\\) voted for it twice, .*': (clause) => isQuorum(clause) && isCommitted(clause),

@@ -18,7 +18,7 @@ export const tryNextText = defineText('tryNext', {
   /** Replaces the question during a preparation. */
   preparation: 'The next experiment needs that.',
   questions: {
-    commit: 'How many nodes must store it?',
+    commit: 'How many nodes must store a value?',
     invite: 'The other nodes are spares until they come.',
     loseLeader: 'Who will lead next?',
     comeBack: 'Will the old leader lead again?',

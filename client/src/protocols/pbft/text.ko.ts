@@ -71,7 +71,7 @@ export const pbft: typeof pbftText.value = {
   },
   electedWhy: (node, epoch, _, of) =>
     epoch === 0
-      ? `명령의 순서를 정하는 역할입니다. 노드 ${of}개 중 ${Math.floor((of - 1) / 3)}개는 규칙을 어기는 비잔틴 노드여도 됩니다(n\u00a0≥\u00a03f\u00a0+\u00a01).`
+      ? `명령의 순서를 정하는 역할입니다. 노드 ${of}개 중 ${Math.floor((of - 1) / 3)}개는 규칙을 어기는 비잔틴 노드여도 됩니다.`
       : `뷰 변경(view change)으로 ${appendKoreanParticle(node, '이/가')} 뷰 ${formatNumber(epoch)}의 프라이머리가 되었습니다.`,
   noLeaderWhy: '백업은 명령이 제때 실행되지 않을 때만 프라이머리를 바꿉니다(뷰 변경).',
   countdown: (seconds) => `${seconds}초 뒤 백업이 뷰 변경을 요청합니다.`,

@@ -80,7 +80,7 @@ export const pbftText = defineText('pbft', {
   },
   electedWhy: (node: string, epoch: number, _: number, of: number) =>
     epoch === 0
-      ? `It orders the commands. ${of} replicas tolerate ${formatCount(Math.floor((of - 1) / 3), 'Byzantine node')}, which may send anything (n\u00a0≥\u00a03f\u00a0+\u00a01).`
+      ? `The primary orders the commands. ${of} replicas tolerate ${formatCount(Math.floor((of - 1) / 3), 'Byzantine node')}, which may send anything.`
       : `A view change made ${node} the primary of view ${formatNumber(epoch)}.`,
   noLeaderWhy: 'The backups replace a primary only when a submitted command times out.',
   countdown: (seconds: number) => `In ${seconds}\u00a0s, a backup asks for a new primary.`,

@@ -46,7 +46,7 @@ export const zab: typeof zabText.value = {
     overwrittenWhy: '커밋되지 않았고 새 리더의 히스토리에도 없는 트랜잭션입니다.',
   },
   electedWhy: (node) =>
-    `투표한 노드 중 히스토리가 가장 최신인 ${appendKoreanParticle(node, '이/가')} 뽑혔습니다. 동점이면 노드 ID로 정합니다.`,
+    `과반수가 자기보다 로그가 뒤처지지 않은 ${appendKoreanParticle(node, '을/를')} 뽑았습니다. 로그가 같으면 노드 ID로 정합니다.`,
   noLeaderWhy: '리더를 잃은 노드는 히스토리(zxid)가 가장 최신인 노드에게 투표합니다.',
   countdown: (seconds) => `하트비트가 없으면 ${seconds}초 뒤 팔로워가 타임아웃되어 선출을 시작합니다.`,
   blockedElection: (names) =>

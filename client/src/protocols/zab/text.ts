@@ -49,7 +49,7 @@ export const zabText = defineText('zab', {
     overwrittenWhy: 'That transaction was uncommitted, and the new leader’s history does not contain it.',
   },
   electedWhy: (node: string) =>
-    `A quorum chose ${node}: none of its voters has a later history, and node ids break ties.`,
+    `A majority chose ${node}, because none of them has a newer log. Node ids break ties.`,
   noLeaderWhy: 'A node that loses its leader votes for the node with the most up-to-date history.',
   countdown: (seconds: number) =>
     `Without heartbeats, a follower times out in ${seconds}\u00a0s and votes for a new leader.`,
