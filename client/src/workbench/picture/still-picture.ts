@@ -10,6 +10,8 @@ export type StillPicture = {
   /** The log of a node that has none is drawn as unknown. */
   readonly nodes: readonly (ClusterActor & { readonly log?: LogSource })[];
   readonly arrows: readonly Arrow[];
+  /** The id of a node whose links are cut, except while they carry one of the arrows. */
+  readonly partitioned?: string | undefined;
   /** The headings of the logs, or a table that replaces them. */
   readonly logs: Pick<ClusterLogs, 'heading' | 'columns'> | Panel;
 };
@@ -23,7 +25,7 @@ export const ReplacedPicture = createContext<DrawnPicture | undefined>(undefined
 
 /** Draws a still picture. `order` has the ids of the tabs, so that each node has its usual place. */
 export function drawStillPicture(
-  { nodes, arrows, logs }: StillPicture,
+  { nodes, arrows, logs, partitioned }: StillPicture,
   order: readonly string[],
 ): DrawnPicture {
   const actors = nodes.toSorted((a, b) => order.indexOf(a.id) - order.indexOf(b.id));
@@ -31,7 +33,14 @@ export function drawStillPicture(
     ...{ ...log, name, isSelf, isCrashed },
     progress: undefined,
   }));
-  const links = actors.flatMap((a, i) => actors.slice(0, i).map((b) => ({ ends: [a.id, b.id] as const })));
+  const links = actors.flatMap((a, i) =>
+    actors.slice(0, i).map((b) => {
+      const ends = [a.id, b.id] as const;
+      const isUsed = arrows.some(({ from, to }) => ends.includes(from) && ends.includes(to));
+      const isCut = !isUsed && ends.some((id) => id === partitioned);
+      return isCut ? { ends, fault: 'cut' as const, crossAt: a.id === partitioned ? 0.25 : 0.75 } : { ends };
+    }),
+  );
   return {
     isStarting: false,
     members: [],

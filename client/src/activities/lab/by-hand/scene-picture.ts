@@ -22,8 +22,8 @@ type Contents = {
   /** Whether the messages have yet to be sent. */
   readonly isHeld?: boolean;
   readonly self: Alias | undefined;
-  /** The last line of a card. A `count`, such as "2 votes, needs 3", is the answer to many questions. */
-  readonly status: 'none' | 'remembered' | 'count';
+  /** Whether the cards omit the script's status line. */
+  readonly isResult?: boolean;
 };
 
 /** Draws a step of a round by hand with its protocol's own figure, so that it has the notation of every other round. */
@@ -69,7 +69,7 @@ export class ScenePicture<State> {
     const findState = (node: Alias) =>
       turns.find((turn) => turn.node === node)?.before ?? this.#findEndState(node, self);
     const messages = turns.flatMap(({ received }) => received);
-    return this.#draw({ findState, messages, self, status: 'remembered' });
+    return this.#draw({ findState, messages, self });
   }
 
   /** Draws nodes that have decided, with their answers or else their inboxes. */
@@ -79,12 +79,12 @@ export class ScenePicture<State> {
     // Only the last message to each node is drawn, because a new PBFT primary sends four.
     const answers = turns.flatMap(({ sent }) => [...new Map(sent.map((each) => [each.to, each])).values()]);
     const messages = answers.length > 0 ? answers : turns.flatMap(({ received }) => received);
-    return this.#draw({ findState, messages, isHeld: answers.length > 0, self, status: 'count' });
+    return this.#draw({ findState, messages, isHeld: answers.length > 0, self });
   }
 
   /** Draws every node at the end of the round. */
   drawResult(self: Alias | undefined): StillPicture {
-    return this.#draw({ findState: (node) => this.#findEndState(node), messages: [], self, status: 'none' });
+    return this.#draw({ findState: (node) => this.#findEndState(node), messages: [], self, isResult: true });
   }
 
   /** Returns a node's state at the end of the step, unless the viewer is another node. */
@@ -92,7 +92,7 @@ export class ScenePicture<State> {
     return (node === viewer && this.#run.state.nodes.get(node)?.observation) || undefined;
   }
 
-  #draw({ findState, messages, isHeld, self, status: shown }: Contents): StillPicture {
+  #draw({ findState, messages, isHeld, self, isResult }: Contents): StillPicture {
     const [script, run] = [this.#script, this.#run];
     const { figure } = getProtocolView(script.protocol);
     // Several labels of two lines do not fit, so what each reply says about its sender goes in that node's card.
@@ -109,8 +109,9 @@ export class ScenePicture<State> {
         };
       }
       const report = { ...newNodeView(alias, 1), observation };
-      const { value, isTentative, role, epoch, status } = figure.describeNode(report, run);
-      const remembered = {
+      const { value, isTentative, role, epoch } = figure.describeNode(report, run);
+      // The figure's own status counts towards the node's next quorum, which is rarely the one that the step is about.
+      const status = {
         text: script.describeStatus?.(script.readState(observation), alias, run.nameOf) ?? '',
       };
       return {
@@ -118,7 +119,7 @@ export class ScenePicture<State> {
         tone: findValueTone(value),
         isLeader: isLeader(alias, observation) && !figure.isLeaderless,
         role: { text: [role, epoch].filter(Boolean).join(', ') },
-        status: { none: undefined, remembered, count: status?.isBold ? status : remembered }[shown],
+        status: isResult ? undefined : status,
         log: figure.getLog(report, run),
       };
     });
@@ -136,7 +137,8 @@ export class ScenePicture<State> {
         tone: findValueTone(value) ?? 'plain',
       };
     });
-    return { nodes, arrows, logs: { heading: figure.getLogHeading(), columns: figure.getLogColumns?.() } };
+    const logs = { heading: figure.getLogHeading(), columns: figure.getLogColumns?.() };
+    return { nodes, arrows, logs, partitioned: script.partitioned && this.#ids.get(script.partitioned) };
   }
 
   /** Returns the commands of a node's entries, which a figure otherwise takes from the trace. */

@@ -47,6 +47,8 @@ export type Script<State> = {
   readonly protocol: string;
   readonly nodeCount: number;
   readonly options?: StartOptions['options'];
+  /** The node whose links are drawn as cut, because the steps deliver none of its new messages. */
+  readonly partitioned?: Alias;
   /** Returns the fields that the decisions depend on, as JSON. If they change between two steps, the run is replayed. */
   readState(observation: Observation): State;
   /** Returns the command that the leader of an epoch proposes at an index or a sequence number, if there is a log. */

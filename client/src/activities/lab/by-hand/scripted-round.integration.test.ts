@@ -88,6 +88,11 @@ describe.each(rounds)('round $round of $id', ({ id, lab, round }) => {
         expect(picture.nodes.filter(({ log }) => log)).toMatchObject([{ isSelf: true }]);
         expect(listOverlaps(picture)).toEqual([]);
       }
+      const answered = tasks.flatMap(({ choices, getFeedback }) =>
+        Object.keys(choices).flatMap((choice) => getFeedback?.(choice).picture?.nodes ?? []),
+      );
+      expect(answered.length).toBeGreaterThan(0);
+      expect(answered.filter(({ status }) => status?.isBold)).toEqual([]);
       const listQuestions = (asked: readonly Wait['asked'][] | readonly Task[]) =>
         new Set(asked.map((each) => `${each?.sentence} ${each?.question}`));
       expect(listQuestions(waits.map(({ asked }) => asked))).toEqual(listQuestions(tasks));

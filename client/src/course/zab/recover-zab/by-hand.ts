@@ -33,6 +33,7 @@ const taskText = defineTaskText(prose, {
     late: ['old'],
     history: ['name'],
     synchronize: ['name'],
+    establish: ['name'],
   },
   epoch: {
     question: [],
@@ -41,7 +42,13 @@ const taskText = defineTaskText(prose, {
     wait: { sentence: [], reason: [] },
     next: { sentence: [], reason: [] },
   },
-  commit: { sentence: [], question: [], choices: { commit: [], wait: [] }, rule: [], reason: [] },
+  commit: {
+    question: [],
+    choices: { commit: [], wait: [] },
+    rule: [],
+    wait: { sentence: [], reason: [] },
+    commit: { sentence: [], reason: [] },
+  },
   promise: {
     sentence: ['name', 'epoch'],
     question: [],
@@ -108,6 +115,26 @@ function decideEpoch(turn: Turn<State>): Decision {
   return { ...epoch, ...epoch[answer], choices, answer };
 }
 
+function decideCommit({ after }: Turn<State>): Decision {
+  const { commit: wording } = taskText.value;
+  const answer = after.commitIndex > 1 ? 'commit' : 'wait';
+  return { ...wording, ...wording[answer], answer };
+}
+
+/** Finishes the synchronization, and returns the turn in which the new leader commits tea. */
+async function establish(run: ScriptedRun): Promise<Turn> {
+  // This step takes two round trips, so its answers cannot wait for the next one.
+  await clearBreakpoints(run.stage);
+  await deliverToFollowers(run, 'NewLeader', 'n1', 'Ack');
+  // Each follower has first acknowledged the DIFF and the proposal.
+  await run.deliver('n1', 'Ack', [...followers, ...followers]);
+  const turn = await run.deliver('n1', 'Ack', followers, 'Commit');
+  await Promise.all(
+    followers.map((node) => run.deliver(node, 'Commit', ['n1'], ({ after }) => after.commitIndex > 1)),
+  );
+  return turn;
+}
+
 function decideProposal({ before, after, received }: Turn<State>, nameOf: NameOf): Decision {
   const { proposal } = taskText.value;
   const answer = after.lastIndex > before.lastIndex ? 'store' : 'ignore';
@@ -118,7 +145,7 @@ function decideProposal({ before, after, received }: Turn<State>, nameOf: NameOf
 /** A quorum promises a new epoch, and then ignores a proposal from the old leader that it accepts from the new one. */
 export const discoveryByHand = defineRound({
   text: defineRoundText(prose, 'byHand'),
-  effort: { taps: 31, waitSeconds: 3 },
+  effort: { taps: 33, waitSeconds: 4 },
   ruleSwitch: { lesson: 'zab-discovery', step: 6 },
   answer: 'promise',
   verdicts: { discovered: 'solved' },
@@ -126,6 +153,7 @@ export const discoveryByHand = defineRound({
     protocol: 'zab',
     nodeCount: 4,
     options: longTimeouts,
+    partitioned: 'n4',
     readState,
     getCommand: (index) => exampleValues.value[index === 1 ? 'pizza' : 'tea'],
     describeStatus: ({ promised }) => text.value.promised(promised),
@@ -136,6 +164,7 @@ export const discoveryByHand = defineRound({
         LeaderInfo: {},
         AckEpoch: { detail: text.value.lastZxid(String(summary['last'])) },
         Propose: { detail: text.value.sentIn(epoch) },
+        Commit: {},
         Ack: index > 1 ? { label: `ACK #${index}`, value: exampleValues.value.tea } : undefined,
       }[kind];
     },
@@ -148,10 +177,7 @@ export const discoveryByHand = defineRound({
       count: {
         play: (run) => Promise.all([run.deliver('n1', 'FollowerInfo', ['n2']), run.idle('n4')]),
         story: (nameOf) => taskText.value.stories.elected(nameOf('n1'), nameOf('n4')),
-        decide: (turn) =>
-          turn.node === 'n1'
-            ? decideEpoch(turn)
-            : { ...taskText.value.commit, answer: turn.after.commitIndex > 1 ? 'commit' : 'wait' },
+        decide: (turn) => (turn.node === 'n1' ? decideEpoch(turn) : decideCommit(turn)),
       },
       newEpoch: {
         play: (run) => run.deliver('n1', 'FollowerInfo', ['n3'], 'LeaderInfo'),
@@ -187,6 +213,11 @@ export const discoveryByHand = defineRound({
         },
         story: (nameOf) => taskText.value.stories.synchronize(nameOf('n1')),
         decide: decideProposal,
+      },
+      establish: {
+        play: establish,
+        story: (nameOf) => taskText.value.stories.establish(nameOf('n1')),
+        decide: decideCommit,
       },
     },
   }),

@@ -5,7 +5,9 @@ import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
 import { getSolution } from '../../../../testing/labs/solutions.js';
 import type { VirtualPlayers } from '../../../../testing/labs/virtual-players.js';
 import { createSimulatedRoom } from '../../../../testing/simulated-room/simulated-room.js';
+import { decodeScene } from '../../../activities/lab/by-hand/scene.js';
 import type { Round } from '../../../activities/lab/lab.js';
+import { discoveryByHand } from './by-hand.js';
 import { discardProposal, keepProposal, orderWrites, recoverZab } from './lab.js';
 
 const getNumber = (round: Round) => recoverZab.rounds.indexOf(round) + 1;
@@ -74,6 +76,16 @@ describe('Recover ZAB', () => {
       await group.close(leader, follower);
       await group.reopen(leader);
     }));
+
+  it('ends the round by hand with tea committed in the new epoch, and not by the old leader', async () => {
+    const { scene } = await play(discoveryByHand, 'discovered');
+    expect(decodeScene(String(scene)).nodes.map(({ after }) => after)).toMatchObject([
+      { role: 'leading', epoch: 2, commitIndex: 2 },
+      { epoch: 2, commitIndex: 2 },
+      { epoch: 2, commitIndex: 2 },
+      { epoch: 1, commitIndex: 1 },
+    ]);
+  });
 
   it('notices that a leader which was reported as closed has committed', () =>
     play(discardProposal, 'committedEarly', async (group) => {

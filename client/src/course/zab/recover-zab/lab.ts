@@ -67,7 +67,7 @@ export const orderWrites = defineRound<ZabFacts>({
   effort: { taps: 11, waitSeconds: 6 },
   answer: 'zxid',
   needsQuorum: true,
-  writePath: '/lunch',
+  writePath: '/menu/lunch',
   async setUp(stage, players) {
     await start(stage, players, 250);
     return {};
