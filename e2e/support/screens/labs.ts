@@ -158,6 +158,9 @@ export class LabTabs implements LabPlayers {
     const verdict = await this.untilResult();
     const name = /Next round|Finish the lab/;
     await expect(this.pageOf().getByRole('button', { name }), verdict).toBeVisible();
+    // The right choice and the member's own each have a reply.
+    for (const choice of await this.pageOf().locator('.lab-choice').all())
+      await expect(choice).toHaveText(/ – .+\.$/);
     await this.proceed(name);
     return verdict;
   }

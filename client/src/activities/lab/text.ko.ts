@@ -35,7 +35,7 @@ export const labs: typeof labsText.value = {
   experimentFreely: '자유롭게 실험하기',
   summary: '요약',
   showResult: '결과 보기',
-  howToAct: '노드를 누르면 다운시키거나, 링크를 끊거나, 그 노드에서 제출할 수 있습니다.',
+  howToAct: '노드를 누르면 다운시키거나, 링크를 끊거나, 그 노드에서 값을 보낼 수 있습니다.',
   howToReturn: (address) =>
     `이 탭을 닫으면 내 노드가 다운됩니다. 이 브라우저에서 ${address} 주소를 열고 내 이름을 누르면 돌아옵니다.`,
   goal: '목표',

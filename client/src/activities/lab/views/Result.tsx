@@ -15,7 +15,7 @@ import { Proceed } from './Proceed.js';
 import { RoundScreen, UnknownRound } from './RoundScreen.js';
 import './lab.css';
 
-/** Shows a round's verdict above its picture. The reply to the prediction waits until the round is solved. */
+/** Shows a round's verdict above its picture. The replies to the prediction wait until the round is solved. */
 export function Result({ view }: LabViewProps) {
   const text = labsText.value;
   const { driver, progress, round } = view;
@@ -81,19 +81,21 @@ function Feedback({ view: { round, shared, progress, isAlone, getPrediction } }:
   return (
     <div class="lab-feedback">
       <TextWithTerms text={question} />
-      {shown.map(({ choice, count }) => (
-        <p key={choice.label} class="lab-choice" data-correct={choice === correct}>
-          <strong>
-            {choice === correct ? '✓' : '✗'} {choice.label}
-          </strong>
-          <span class="muted">
-            {[!isAlone && text.people(count), choice === chosen && text.ownPrediction]
-              .filter(Boolean)
-              .join(' · ')}
-          </span>
-        </p>
-      ))}
-      <TextWithTerms text={chosen.reply} />
+      {shown.map(({ choice, count }) => {
+        const notes = [!isAlone && text.people(count), choice === chosen && text.ownPrediction].filter(
+          Boolean,
+        );
+        return (
+          <div key={choice.label} class="lab-choice">
+            <TextWithTerms text={choice.reply}>
+              <strong data-correct={choice === correct}>
+                {choice === correct ? '✓' : '✗'} {choice.label}
+              </strong>
+              <span class="muted">{notes.length > 0 && ` (${notes.join(' · ')})`} – </span>
+            </TextWithTerms>
+          </div>
+        );
+      })}
       {round.ruleSwitch !== undefined && (
         <a href={formatRoute('lesson', round.ruleSwitch)} target="_blank" rel="noopener">
           {text.ruleSwitch} ↗
