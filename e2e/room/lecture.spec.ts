@@ -67,8 +67,11 @@ test('a lesson, a lab and the record take at most 20 clicks, all in view, and ea
     while ((await waitForStep(teacher)) < 4) await advance();
     await expect(projector.locator('.scene-title')).toContainText('heartbeats');
     await expect(projector.getByText('who becomes the leader?')).toBeVisible();
-    // A stray press and its undoing are not part of the lecture.
-    await getButton(teacher, 'Close the poll').click();
+    // Stray presses and their undoing are not part of the lecture.
+    await getButton(teacher, 'Close the poll').dblclick();
+    await expect(getButton(teacher, 'Continue without 3 answers')).toBeEnabled();
+    expect((await host.room()).poll?.phase).toBe('open');
+    await getButton(teacher, 'Continue without 3 answers').click();
     await expect(projector.getByText(/close your tab now/)).toBeVisible();
     await expect(projector.getByText('who becomes the leader?')).toBeVisible();
     await getButton(teacher, 'Ask again').click();

@@ -37,13 +37,14 @@ export async function waitForStep(teacher: Page): Promise<number> {
   return step;
 }
 
-/** Presses Next until the lesson has reached a step. Opening or closing a poll may take a press of its own. */
+/** Presses Next until the lesson has reached a step. Opening, skipping or closing a poll may take a press of its own. */
 export async function advanceTo(teacher: Page, step: number): Promise<void> {
   const readVersion = () => teacher.evaluate(() => window.quorate.room().version);
   while ((await waitForStep(teacher)) < step) {
     const before = await readVersion();
     await getNextButton(teacher).click();
-    await expect.poll(readVersion).toBeGreaterThan(before);
+    const skip = getNextButton(teacher).filter({ hasText: /Continue without|기다리지 않고/ });
+    await expect.poll(async () => (await readVersion()) > before || (await skip.isVisible())).toBe(true);
   }
 }
 

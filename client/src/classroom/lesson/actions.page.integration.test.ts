@@ -1,7 +1,20 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
 import { getStores, LessonGroup } from '../../../testing/lessons/group-lesson.js';
-import { stubBrowser } from '../../../testing/live/virtual-browser.js';
-import { createPrimaryAction, isGroupTrialPlaying, isPollRecent } from './actions.js';
+import { createTabStores } from '../../../testing/live/stores.js';
+import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
+import { curriculum, findLesson } from '../../course/curriculum.js';
+import { setCurriculum } from '../curriculum.js';
+import {
+  createPrimaryAction,
+  createStartAction,
+  isGroupTrialPlaying,
+  isPollRecent,
+  latestTeachingSession,
+} from './actions.js';
+import { resolveClassLesson } from './class-lesson.js';
+
+setCurriculum(curriculum);
 
 beforeEach(() => stubBrowser());
 afterEach(() => {
@@ -35,4 +48,44 @@ it('disables a group’s Next button while a trial plays, also after Back', asyn
   isGroupTrialPlaying.value = true;
   for (const lesson of [group.lesson, { ...group.lesson, view: { step: 1 } }])
     expect(getDisabledReason(group, lesson)).toMatch(/^Playing/);
+});
+
+/** Teaches Leader election up to its poll, in a room with this many tabs. */
+async function teachUntilPoll(tabCount: number) {
+  const app = new SimulatedConnection(tabCount);
+  await app.host('Ada');
+  const stores = createTabStores(app);
+  const readRoom = () => app.sim.host.quorate.room();
+  const getNext = () =>
+    createPrimaryAction(stores, resolveClassLesson(readRoom()) ?? expect.fail('no lesson'));
+  const settle = () =>
+    advanceTimeUntilFound('Next is enabled', () => latestTeachingSession.value?.state.value === 'ready');
+  const entry = findLesson('leader-election') ?? expect.fail('no lesson');
+  void createStartAction(entry, () => entry.id, { step: 4, isSimulated: tabCount === 1 }).perform(
+    stores,
+    null,
+  );
+  await settle();
+  expect(readRoom().poll).toMatchObject({ phase: 'open', participants: tabCount - 1 });
+  return {
+    getLabel: () => getNext().label(stores),
+    /** Presses Next in quick succession, and resolves to the poll's phase afterwards. */
+    press: async (count: number) => {
+      for (let i = 0; i < count; i++) void getNext().perform(stores, null);
+      await settle();
+      return readRoom().poll?.phase;
+    },
+  };
+}
+
+it('closes a poll that nobody has answered only at a separate second press', async () => {
+  const { press, getLabel } = await teachUntilPoll(4);
+  expect(await press(2)).toBe('open');
+  expect(getLabel()).toBe('Continue without 3 answers');
+  expect(await press(1)).toBe('closed');
+});
+
+it('closes a poll at the first press if there is no student to answer it', async () => {
+  const { press } = await teachUntilPoll(1);
+  expect(await press(1)).not.toBe('open');
 });

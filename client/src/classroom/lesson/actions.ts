@@ -288,7 +288,7 @@ export function createPrimaryAction(stores: Stores, lesson: ClassLesson): Action
   if (lesson.group !== undefined) return createGroupNextAction(lesson, lesson.group);
   if (lesson.status === 'interrupted' || (isTeachingTabLost(stores, lesson) && !isLastStep(lesson)))
     return { ...createRepeatAction(lesson), kind: () => 'main' };
-  if (!isLastStep(lesson)) return createNextAction(lesson);
+  if (!isLastStep(lesson)) return guardUnansweredPoll(lesson, createNextAction(lesson));
   const { lessons } = getCurriculum();
   const following = lessons[lessons.indexOf(lesson.entry) + 1];
   const action = following && createStartAction(following, () => playerText.value.nextLesson);
@@ -316,6 +316,17 @@ function createNextAction(lesson: ClassLesson): Action {
     disabledReason: (stores) => getBlockedReason(stores, lesson),
     perform: () => latestTeachingSession.value?.next(),
   };
+}
+
+/** Makes Next take a second press while a poll has participants but no answer, because the first may be a stray one. */
+function guardUnansweredPoll(lesson: ClassLesson, next: Action): Action {
+  const { poll, replayTo } = lesson;
+  const session = latestTeachingSession.value;
+  const isUnanswered = poll !== null && isPollOpen(lesson) && poll.participants > 0 && poll.answered === 0;
+  if (!isUnanswered || replayTo !== undefined) return next;
+  return session?.skippablePoll.value === poll.serial
+    ? { ...next, kind: () => 'plain', label: () => classroomText.value.continueUnanswered(poll.participants) }
+    : { ...next, kind: () => 'plain', perform: () => session?.offerToSkipPoll(poll.serial) };
 }
 
 /** Returns a group's Next button. A member must answer first, and give the others time to answer. */

@@ -54,6 +54,8 @@ export type TeachingOptions = Partial<LessonReplay> & {
  */
 export class TeachingSession {
   readonly state = signal<'busy' | 'ready' | 'ended'>('ready');
+  /** The serial number of the poll that the next press of Next closes even if nobody has answered. */
+  readonly skippablePoll = signal<number | null>(null);
   readonly #room: RoomSignals;
   readonly #api: QuorateApi;
   readonly #entry: CourseEntry;
@@ -138,6 +140,14 @@ export class TeachingSession {
     return this.#perform(async () => {
       const interval = this.#clock.advance(minPressIntervalMs);
       await Promise.all([this.#makeNextMove(), interval]);
+    });
+  }
+
+  /** Handles a first press of Next at a poll that nobody has answered. The poll stays open until another press. */
+  offerToSkipPoll(serial: number): Promise<void> {
+    return this.#perform(async () => {
+      this.skippablePoll.value = serial;
+      await this.#clock.advance(minPressIntervalMs);
     });
   }
 
