@@ -156,7 +156,15 @@ test('students choose their table, and the projector follows the teacher to the 
   await expect(projector.getByRole('heading', { name: 'Scan to join' })).toBeVisible();
   // No group has finished the first round, so its answer was hidden until the end.
   await press(teacher, 'Compare results');
-  await expect(projector.locator('.class-prediction')).toHaveText([/0$/, /0$/, /✓ correct 3$/]);
+  await expect(projector.locator('.class-prediction')).toHaveText([
+    /chooses nobody\. 0$/,
+    /0$/,
+    /✓ correct.* 3$/,
+  ]);
+  await press(teacher, 'Round 5');
+  await expect(projector.getByText('Crash Raft · Round 5')).toBeVisible();
+  for (const page of [teacher, projector])
+    await expect(page.locator('.is-correct, .prediction-reply')).toHaveCount(0);
   await press(teacher, '← Lobby');
   await expect(projector.getByRole('heading', { name: 'Scan to join' })).toBeVisible();
   const csv = await readDownload(teacher, () => press(teacher, 'Save the class record'));

@@ -22,6 +22,8 @@ const RunSchema = v.object({
   attemptId: v.nullable(v.number()),
   /** Null during the run, and if the group has abandoned it. */
   outcome: v.nullable(v.object({ verdict: v.string(), summary: v.string(), isSolved: v.boolean() })),
+  /** True if the group lacked a quorum that its goal needed, according to its last report during the run. */
+  lacksQuorum: v.optional(v.boolean()),
   picture: v.nullable(v.string()),
   isDoubtful: v.boolean(),
 });
@@ -40,6 +42,8 @@ const QuestionSchema = v.object({
   round: v.nullable(v.number()),
   question: v.string(),
   choices: v.array(v.string()),
+  /** The explanation of each choice. A poll has none. */
+  replies: v.optional(v.array(v.string())),
   correctChoice: v.nullable(v.number()),
   tallies: v.array(TallySchema),
   mistakes: v.optional(v.array(MistakeSchema), []),

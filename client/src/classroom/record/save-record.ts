@@ -50,12 +50,12 @@ function listQuestionRows({
       doubtful: isDoubtful,
     })),
   );
-  const runRows = runs.map(({ group, outcome, isDoubtful }, i) => ({
+  const runRows = runs.map(({ group, outcome, lacksQuorum, isDoubtful }, i) => ({
     type: 'run',
     round,
     group,
     run: runs.slice(0, i + 1).filter((run) => run.group === group).length,
-    outcome: stripMarkup(outcome?.summary ?? recordText.value.unfinished),
+    outcome: stripMarkup(outcome?.summary ?? recordText.value.unfinished(lacksQuorum)),
     solved: outcome?.isSolved ?? false,
     doubtful: isDoubtful,
   }));

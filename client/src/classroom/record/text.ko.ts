@@ -3,7 +3,7 @@ import type { recordText } from './text.js';
 export const classRecord: typeof recordText.value = {
   save: '수업 기록 저장',
   saveTitle: '설문, 그룹별 결과, 출석을 CSV 파일로 저장합니다. 누가 어떤 답을 골랐는지는 남지 않습니다.',
-  unfinished: '끝내지 못함',
+  unfinished: (lacksQuorum) => (lacksQuorum ? '정족수 미달로 끝내지 못함' : '끝내지 못함'),
   recordParticipation: '출석 기록',
   recordParticipationTitle:
     '수업 기록에 학생 이름을 남기고, 학생 화면에도 이를 알립니다. 누가 어떤 답을 골랐는지는 남기지 않습니다.',

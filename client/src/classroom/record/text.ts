@@ -3,7 +3,7 @@ import { defineText } from '../../ui/text/language.js';
 export const recordText = defineText('classRecord', {
   save: 'Save the class record',
   saveTitle: 'Saves the polls, the groups’ results and any participation as CSV. Answers have no names.',
-  unfinished: 'Not finished',
+  unfinished: (lacksQuorum = false): string => (lacksQuorum ? 'Not finished: no quorum' : 'Not finished'),
   recordParticipation: 'Record who takes part',
   recordParticipationTitle:
     'Adds the students’ names to the class record. They see a notice, and their answers stay anonymous.',

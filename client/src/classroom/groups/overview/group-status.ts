@@ -87,7 +87,8 @@ export function describeGroup(
     const inRoom = members.filter(viewer.isInRoom).map(viewer.nameOf);
     // In a lesson, and between a lab's goals, phones lock while the group talks.
     const isStuck =
-      activity.kind === 'protocol' || (context !== null && needsQuorum(context) && ageMs >= limitsMs.quorum);
+      activity.kind === 'protocol' ||
+      (context !== null && needsQuorum(activity, context.report) && ageMs >= limitsMs.quorum);
     return (isStuck && !paused ? stuck : working)(
       text.noReport(ageMs),
       inRoom.length === 0 ? text.noneInRoom : text.stillInRoom(inRoom),
@@ -122,14 +123,14 @@ function findObstacle(context: Context): GroupStatus | null {
   // Nothing repairs a violation, whereas a cluster may stall long after it has detected an equivocation.
   if (activity.kind === 'protocol')
     return report.run?.isAgreementViolated ? null : (findLostQuorum(context) ?? findStall(context));
-  if (needsQuorum(context)) return findLostQuorum(context);
+  if (needsQuorum(activity, report)) return findLostQuorum(context);
   const cause = report.lab?.setback?.cause;
   if (cause === undefined || cause === 'moved') return null;
   return stuck(groupStatusText.value.setback(getCurrentRound(report)), '');
 }
 
 /** Returns whether the group is at a lab's goal that it cannot reach without a quorum. */
-function needsQuorum({ activity, report: { lab: progress } }: Context): boolean {
+export function needsQuorum(activity: GroupActivity, { lab: progress }: GroupReport): boolean {
   const lab = findAssignedLab(activity);
   if (lab === undefined || progress?.phase !== 'play' || isAwaitingPlayers(lab, progress)) return false;
   return (findGoal(lab, progress)?.needsQuorum ?? getRound(lab, progress).needsQuorum) !== undefined;

@@ -14,7 +14,7 @@ import { showOverview } from '../actions.js';
 import { describeActivity } from '../activity.js';
 import { showGroupPage } from '../group-page.js';
 import { groupResultsText, groupsText } from '../text.js';
-import { countTotals, findComparedActivity, listGroupNumbers } from './comparison.js';
+import { countTotals, findComparedActivity, isReached, listGroupNumbers } from './comparison.js';
 import { isQuestionClosed } from './results.js';
 import { type Slide, SlidePage } from './Slide.js';
 import './group-results.css';
@@ -31,8 +31,12 @@ export function ResultsPage({ page }: { readonly page: ResultsChoice }) {
   const activity = findComparedActivity(room);
   const question = activity?.questions.find(({ round }) => round === page.round) ?? activity?.questions[0];
   const round = question?.round ?? 1;
-  const isHidden =
-    running !== undefined && !page.isRevealed && !isQuestionClosed(running, getGroups(room), round);
+  // The class may play the remaining rounds another day.
+  const isOver =
+    running === undefined
+      ? question !== undefined && isReached(question)
+      : isQuestionClosed(running, getGroups(room), round);
+  const isHidden = !isOver && !page.isRevealed;
   const title = activity?.title ?? (running && describeActivity(running).title);
   const caption = [title, activity && question && getLabel(activity, question)].filter(Boolean).join(' · ');
   const correct = isHidden ? null : (question?.correctChoice ?? null);
@@ -152,11 +156,11 @@ function GroupCard({ number, question, correct, isLab }: CardProps) {
       {isLab && shown.length === 0 && (
         <p class="muted">{runs.some(({ outcome }) => outcome !== null) ? text.hasOutcome : text.noOutcome}</p>
       )}
-      {shown.map(({ outcome, picture, isDoubtful }, i) => (
+      {shown.map(({ outcome, lacksQuorum, picture, isDoubtful }, i) => (
         <div key={i} class="group-run">
           <p>
             {outcome === null
-              ? `– ${recordText.value.unfinished}`
+              ? `– ${recordText.value.unfinished(lacksQuorum)}`
               : `${outcome.isSolved ? '✓' : '✗'} ${outcome.summary}`}
           </p>
           {isDoubtful && <p class="muted">{text.doubtful}</p>}

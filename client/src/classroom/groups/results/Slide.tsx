@@ -13,7 +13,7 @@ const SlideSchema = v.variant('kind', [
     kind: v.literal('totals'),
     caption: v.string(),
     question: v.string(),
-    choices: v.array(v.object({ ...count, isCorrect: v.boolean() })),
+    choices: v.array(v.object({ ...count, isCorrect: v.boolean(), reply: v.string() })),
     mistakes: v.array(v.object(count)),
     outcomes: v.array(v.object(count)),
   }),
@@ -50,7 +50,7 @@ export function SlidePage({ slide, controls, tabs, children }: Props) {
       {tabs}
       {choices.length > 0 && (
         <ul class="class-predictions" aria-label={text.predictions}>
-          {choices.map(({ label, count, isCorrect }, i) => (
+          {choices.map(({ label, count, isCorrect, reply }, i) => (
             <li
               key={i}
               class={isCorrect ? 'class-prediction is-correct' : 'class-prediction'}
@@ -59,6 +59,7 @@ export function SlidePage({ slide, controls, tabs, children }: Props) {
               <strong>{getChoiceLetter(i)}</strong>{' '}
               <span>
                 {label} {isCorrect && <strong>✓ {text.correct}</strong>}
+                {reply !== '' && <span class="prediction-reply">{reply}</span>}
               </span>{' '}
               <strong>{count}</strong>
             </li>

@@ -31,6 +31,7 @@ function translate(activity: RecordedActivity): RecordedActivity {
       ...recorded,
       question,
       choices: recorded.choices.map((label, i) => choices[i]?.label ?? label),
+      replies: choices.map(({ reply }) => reply),
       mistakes: recorded.mistakes.map((each) => ({ ...each, rule: rules[each.index] ?? each.rule })),
       runs: recorded.runs.map(({ outcome, ...run }) => ({
         ...run,
@@ -50,8 +51,16 @@ export function listGroupNumbers({ seats, questions }: RecordedActivity): readon
   return [...new Set(entries.flatMap(({ group }) => group ?? []))].sort((a, b) => a - b);
 }
 
+/** Returns whether any group has answered a question or played its round. */
+export function isReached({ tallies, runs }: RecordedQuestion): boolean {
+  return tallies.length > 0 || runs.length > 0;
+}
+
 /** Returns the whole class's totals for a question. It names no group. `correct` is null while the answer is hidden. */
-export function countTotals({ choices, tallies, mistakes, runs }: RecordedQuestion, correct: number | null) {
+export function countTotals(
+  { choices, replies, tallies, mistakes, runs }: RecordedQuestion,
+  correct: number | null,
+) {
   const outcomes = [...new Set(runs.map(({ group }) => group))].flatMap((group) => {
     const own = runs.flatMap((run) => (run.group === group && run.outcome) || []);
     // As in the lab, an unsuccessful replay leaves a round solved.
@@ -63,6 +72,7 @@ export function countTotals({ choices, tallies, mistakes, runs }: RecordedQuesti
       label,
       count: tallies.reduce((sum, { last }) => sum + (last[i] ?? 0), 0),
       isCorrect: i === correct,
+      reply: correct === null ? '' : (replies?.[i] ?? ''),
     })),
     mistakes: sumByLabel(mistakes.map(({ rule, count }) => ({ label: rule, count }))),
     outcomes: sumByLabel(outcomes),

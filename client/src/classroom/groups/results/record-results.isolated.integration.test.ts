@@ -1,11 +1,12 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { playRoomLab } from '../../../../testing/labs/room-lab.js';
+import { labTimeoutMs, playRoomLab, startRoomLab } from '../../../../testing/labs/room-lab.js';
 import { stubLocalStorage } from '../../../../testing/live/virtual-browser.js';
 import { returnWithoutStorage, startGroups } from '../../../../testing/simulated-room/groups.js';
 import {
   createSimulatedRoom,
   type SimulatedRoom,
 } from '../../../../testing/simulated-room/simulated-room.js';
+import type { VirtualTab } from '../../../../testing/simulated-room/virtual-tab.js';
 import { initialProgress } from '../../../activities/lab/progress.js';
 import { maxPictureLength } from '../../../api/limits.js';
 import type { LabProgress } from '../../../api/types.js';
@@ -15,7 +16,7 @@ import { setCurriculum } from '../../curriculum.js';
 import { followPolls } from '../../polls/record-polls.js';
 import { followAttendance } from '../../record/attendance.js';
 import { listRows } from '../../record/save-record.js';
-import { countTotals, findComparedActivity, listGroupNumbers } from './comparison.js';
+import { countTotals, findComparedActivity, isReached, listGroupNumbers } from './comparison.js';
 import { followGroupResults, maxPictureChars, maxRuns } from './record-results.js';
 import { loadQuestions } from './results.js';
 
@@ -136,6 +137,9 @@ test('the comparison outlasts its activity, the groups and a poll, until the nex
   const { choices, outcomes } = countTotals(question, question.correctChoice);
   expect(listGroupNumbers(ended)).toEqual([1, 2]);
   expect(choices.filter(({ count }) => count > 0)).toMatchObject([{ count: 2, isCorrect: true }]);
+  expect(ended.questions.filter(isReached)).toEqual([question]);
+  expect(choices.map(({ reply }) => reply)).toEqual(choices.map(() => expect.stringMatching(/^[^[\]]+$/)));
+  expect(countTotals(question, null).choices.filter(({ reply }) => reply !== '')).toEqual([]);
   const solved = definition.text().verdicts[toResult(true).verdict ?? ''];
   expect(outcomes).toEqual([{ label: solved?.summary, count: 1 }]);
   await startGroups(sim, 4, { kind: 'lab', id: 'crash-raft' });
@@ -143,6 +147,23 @@ test('the comparison outlasts its activity, the groups and a poll, until the nex
   await apply(sim.tab(1).quorate.groups.answer('predict/1', 'any'));
   await apply(groups.stop());
   expect(find()?.lab).toBe('crash-raft');
+});
+
+test('records that an unfinished run lacked a quorum, unless the group regained it', async () => {
+  const sim = createSimulatedRoom(4, 1, { isFast: true });
+  startRecording(sim);
+  await sim.waitFor(sim.host.quorate.groups.split(4));
+  const [group = expect.fail('no group has started')] = await startRoomLab(sim, 'crash-raft');
+  await sim.waitFor(group.gather(), labTimeoutMs);
+  await sim.waitFor(group.driverOf().start(), labTimeoutMs);
+  await sim.waitFor(group.untilGoal('elect'), labTimeoutMs);
+  const readAfter = async (change: (tab: VirtualTab) => Promise<unknown>) => {
+    for (const tab of sim.tabs.slice(1, 3)) await sim.waitFor(change(tab));
+    await sim.advanceWithPromises(5_000);
+    return readRows('run').map(({ outcome }) => outcome);
+  };
+  expect(await readAfter(({ quorate }) => quorate.crash())).toEqual(['Not finished: no quorum']);
+  expect(await readAfter(({ quorate }) => quorate.restart())).not.toContain('Not finished: no quorum');
 });
 
 test('records the verdicts that the groups reached while the teacher’s tab was closed', async () => {

@@ -1,7 +1,7 @@
 import type { Lab } from '../../../activities/lab/lab.js';
 import { findOutcome } from '../../../activities/lab/progress.js';
 import { maxGroupMembers } from '../../../api/seating.js';
-import type { GroupInfo } from '../../../api/types.js';
+import type { GroupActivity, GroupInfo } from '../../../api/types.js';
 import type { RoomSignals } from '../../../room/index.js';
 import {
   type ClassInfo,
@@ -13,6 +13,7 @@ import {
   updateRecord,
 } from '../../record/record.js';
 import { describeActivity, findAssignedLab } from '../activity.js';
+import { needsQuorum } from '../overview/group-status.js';
 import { collectResults, type GroupResult, type QuestionResults } from './results.js';
 
 /** Number of a group's runs in one round after which only new verdicts are recorded. A forged report can invent runs. */
@@ -48,11 +49,11 @@ function readReports({ code, groupWork }: ClassInfo, groups: readonly GroupInfo[
     title: describeActivity(activity).title,
     seats: groups.flatMap(({ number, members }) => members.map((node) => ({ node, group: number }))),
     questions: collectResults(activity, groups),
-    runs: groups.flatMap((group) => (lab && findCurrentRun(lab, group)) ?? []),
+    runs: groups.flatMap((group) => (lab && findCurrentRun(activity, lab, group)) ?? []),
   };
 }
 
-function findCurrentRun(lab: Lab, { number, report }: GroupInfo): CurrentRun | null {
+function findCurrentRun(activity: GroupActivity, lab: Lab, { number, report }: GroupInfo): CurrentRun | null {
   if (report?.lab?.phase !== 'play' && report?.lab?.phase !== 'result') return null;
   const { round, attemptId } = report.lab;
   return {
@@ -60,6 +61,7 @@ function findCurrentRun(lab: Lab, { number, report }: GroupInfo): CurrentRun | n
     round,
     attemptId,
     outcome: findOutcome(lab, report.lab) ?? null,
+    lacksQuorum: report.durationsMs.noQuorum !== null && needsQuorum(activity, report),
     picture: report.picture,
   };
 }
@@ -74,6 +76,7 @@ function recordReports({ roomCode, serial, title, seats, questions, runs, lab }:
         round,
         question,
         choices: choices.map(({ label }) => label),
+        replies: choices.map(({ reply }) => reply),
         correctChoice: choices.findIndex(({ isCorrect }) => isCorrect),
         tallies: [],
         mistakes: [],
@@ -126,14 +129,18 @@ function recordMistakes({ mistakes }: RecordedQuestion, result: GroupResult): vo
   }
 }
 
-function recordRun({ runs }: RecordedQuestion, { group, attemptId, outcome, picture }: CurrentRun): void {
+function recordRun(
+  { runs }: RecordedQuestion,
+  { group, attemptId, outcome, lacksQuorum, picture }: CurrentRun,
+): void {
   const own = runs.filter((run) => run.group === group);
   const run = own.find((each) => each.attemptId === attemptId);
   if (run !== undefined) {
     run.outcome ??= toStored(outcome);
+    run.lacksQuorum = lacksQuorum;
     run.picture ??= picture;
   } else if (own.length < maxRuns || isNewVerdict(own, outcome))
-    runs.push({ group, attemptId, outcome: toStored(outcome), picture, isDoubtful: false });
+    runs.push({ group, attemptId, outcome: toStored(outcome), lacksQuorum, picture, isDoubtful: false });
 }
 
 /** Records a verdict whose result this tab has not seen, because it was closed or the group moved on quickly. */

@@ -35,7 +35,11 @@ export type QuestionResults = {
   /** The number of the round or step, from 1. */
   readonly round: number;
   readonly question: string;
-  readonly choices: readonly { readonly label: string; readonly isCorrect: boolean }[];
+  readonly choices: readonly {
+    readonly label: string;
+    readonly reply: string;
+    readonly isCorrect: boolean;
+  }[];
   readonly groups: readonly GroupResult[];
 };
 
@@ -122,8 +126,9 @@ type QuestionText = Pick<StepText, 'question' | 'choices'>;
 function describeQuestion({ question = '', choices = {} }: QuestionText, answer: string) {
   return {
     question: stripTerms(question),
-    choices: Object.entries(choices).map(([id, { label }]) => ({
+    choices: Object.entries(choices).map(([id, { label, reply }]) => ({
       label: stripMarkup(label),
+      reply: stripMarkup(stripTerms(reply)),
       isCorrect: id === answer,
     })),
   };
