@@ -80,6 +80,9 @@ test('a lesson, a lab and the record take at most 20 clicks, all in view, and ea
       await expect(page.getByText('1 of 3 answered')).toBeInViewport({ ratio: 0.99 });
     await expect(teacher.locator('.answer-count')).toHaveText(['1', '0', '0', '0']);
     for (const page of [projector, ada]) await expect(page.locator('.answer-count')).toHaveCount(0);
+    await getButton(teacher, 'Show the answers on this screen').click();
+    for (const part of ['.lesson-poll .distribution', '.right-answer', '.answer-key > [data-correct="true"]'])
+      await expect(teacher.locator(part)).toBeInViewport({ ratio: 0.99 });
     await click('Discuss');
     await expect(projector.getByText('Convince your neighbour.')).toBeVisible();
     while ((await waitForStep(teacher)) < 7) await advance();

@@ -100,6 +100,8 @@ test('in election-restriction, a student closes their tab and another answers, w
   await expect(teacher.locator('.answer-key, .right-answer')).toHaveCount(0);
   await teacher.getByRole('button', { name: 'Show the answers' }).click();
   await expect(teacher.locator('.answer-key dt').first()).toContainText('The answer: C. Only ');
+  await expect(teacher.locator('.lesson-poll .distribution')).toBeInViewport({ ratio: 0.99 });
+  await expect(teacher.locator('.right-answer .answer-count')).toHaveText('0');
   for (const page of [projector, student]) await expect(page.locator('.teacher-answers')).toHaveCount(0);
   await teacher.getByRole('button', { name: 'Discuss' }).click();
   await expect(student.getByText('Convince your neighbour.')).toBeVisible();

@@ -139,9 +139,10 @@ function TabLesson({ lesson }: Props) {
       {scene !== undefined && isReviewing(lesson) && (
         <StepQuestion isDense text={getText(scene)} chosen={undefined} onChoose={null} />
       )}
-      <LessonPoll lesson={shown} />
-      {isTeacher(room) && scene !== undefined && !isOutdated && (
-        <TeacherAnswers key={`${entry.id} ${scene.step}`} lesson={entry.lesson} scene={scene} />
+      {isTeacher(room) && scene !== undefined && !isOutdated ? (
+        <TeacherAnswers key={`${entry.id} ${scene.step}`} lesson={shown} scene={scene} />
+      ) : (
+        <LessonPoll lesson={shown} />
       )}
       {experiment !== null && (
         <ExperimentView {...{ experiment, controls }}>{!isUpright && trials}</ExperimentView>

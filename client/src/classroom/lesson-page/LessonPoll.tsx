@@ -18,8 +18,11 @@ import './classroom.css';
 
 type Props = { readonly lesson: ClassLesson };
 
-/** Shows the current step's question once its poll has been opened. Only the teacher sees the answers so far. */
-export function LessonPoll({ lesson }: Props) {
+/**
+ * Shows the current step's question once its poll has been opened. Only the teacher sees the answers so far, among
+ * which the choice with the index `marked` is shown as correct.
+ */
+export function LessonPoll({ lesson, marked }: Props & { readonly marked?: number | undefined }) {
   const stores = useStores();
   const { navigation } = stores;
   const text = pollsText.value;
@@ -41,7 +44,7 @@ export function LessonPoll({ lesson }: Props) {
   return (
     <div class="lesson-poll">
       {isTeaching(stores, lesson) && poll.counts !== null && !navigation.isProjector ? (
-        <Distribution poll={poll} text={getText(scene)} />
+        <Distribution poll={{ ...poll, correctChoice: marked ?? poll.correctChoice }} text={getText(scene)} />
       ) : (
         <StepQuestion
           isDense

@@ -1,30 +1,43 @@
-import { useState } from 'preact/hooks';
-import type { Lesson, Scene } from '../../activities/lesson/lesson.js';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { Scene } from '../../activities/lesson/lesson.js';
 import { AnswerKey } from '../../activities/lesson/views/AnswerKey.js';
 import { useStepText } from '../../activities/lesson/views/StepView.js';
 import { Button } from '../../ui/Button.js';
-import { scrollIntoView } from '../../ui/platform/scroll-into-view.js';
+import { SheetLink } from '../groups/SheetLink.js';
+import type { ClassLesson } from '../lesson/class-lesson.js';
 import { classroomText } from '../lesson/text.js';
+import { LessonPoll } from './LessonPoll.js';
 import './classroom.css';
 
 /**
- * Shows a teacher the answers to a step's question, but only on request, because the screen may be mirrored. Give it
+ * Shows a teacher a step's poll. It adds the answers only on request, because the screen may be mirrored. Give it
  * a new `key` at every step, so that the next question's answers are hidden again.
  */
-export function TeacherAnswers({ lesson, scene }: { readonly lesson: Lesson; readonly scene: Scene }) {
+export function TeacherAnswers({ lesson, scene }: { readonly lesson: ClassLesson; readonly scene: Scene }) {
   const text = classroomText.value;
+  const { entry } = lesson;
   const [isShown, setIsShown] = useState(false);
-  const { choices } = useStepText(lesson)(scene);
-  const answer = lesson.steps[scene.step]?.answer;
+  const section = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    // If the replies do not fit below the counts, it is their end that lies out of view.
+    if (isShown) section.current?.scrollIntoView({ block: 'start' });
+  }, [isShown]);
+  const { choices } = useStepText(entry.lesson)(scene);
+  const answer = entry.lesson.steps[scene.step]?.answer;
   if (choices === undefined || answer === undefined) return null;
   return (
-    <section class="teacher-answers" aria-live="off">
-      <Button onClick={() => setIsShown(!isShown)}>{isShown ? text.hideAnswers : text.showAnswers}</Button>
-      {isShown && (
-        <div ref={scrollIntoView}>
+    <section class="teacher-answers" ref={section}>
+      <LessonPoll lesson={lesson} marked={isShown ? Object.keys(choices).indexOf(answer) : undefined} />
+      <div aria-live="off">
+        <Button onClick={() => setIsShown(!isShown)}>{isShown ? text.hideAnswers : text.showAnswers}</Button>
+        {isShown ? (
           <AnswerKey choices={choices} answer={answer} />
-        </div>
-      )}
+        ) : (
+          <p class="muted">
+            {text.privateAnswers} <SheetLink id={entry.id} />
+          </p>
+        )}
+      </div>
     </section>
   );
 }

@@ -8,6 +8,7 @@ export const classroom: typeof classroomText.value = {
   listIntro: '레슨은 이 방의 탭에서 실행되고 모든 화면에 표시됩니다. 정답은 교사용 지도안에 있습니다.',
   minutes: (count) => `${count}분`,
   showAnswers: '이 화면에서만 정답 보기',
+  privateAnswers: '화면을 복제 중이라면 지도안을 인쇄하거나 휴대폰으로 여세요.',
   hideAnswers: '정답 숨기기',
   tabCount: (count) => `탭 ${count}개 필요`,
   settingUp: '클러스터를 준비하는 중…',

@@ -10,6 +10,7 @@ export const classroomText = defineText('classroom', {
     'The lesson runs on the tabs in this room, and appears on every screen. Its sheet has the answers.',
   minutes: (count: number) => `${count} min`,
   showAnswers: 'Show the answers on this screen',
+  privateAnswers: 'If this screen is mirrored, print the sheet or open it on a phone.',
   hideAnswers: 'Hide the answers',
   tabCount: (count: number) => `needs ${formatCount(count, 'tab')}`,
   settingUp: 'Setting up the cluster…',
