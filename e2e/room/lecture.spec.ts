@@ -113,6 +113,7 @@ test('a lesson, a lab and the record take at most 20 clicks, all in view, and ea
     await getButton(ada, 'Start round').click();
     await expect(teacher.locator('.group-row')).toContainText(/Step 1 of \d+/, stepTimeout);
     await getButton(ada, 'Call the teacher').click();
+    await expect(teacher).toHaveTitle(/^1 needs help · /);
     await click('Group 1');
     await expect(teacher.locator('.hand-answers')).toContainText('Grant my vote', stepTimeout);
     for (const choice of ['Refuse', 'Grant my vote']) await getButton(ada, choice).click();
@@ -120,6 +121,7 @@ test('a lesson, a lab and the record take at most 20 clicks, all in view, and ea
     await expect(ada.locator('.hand-answers')).toHaveCount(0);
     await expect(teacher.getByText('Continue without waiting').first()).toBeInViewport();
     await click('Clear the call');
+    await expect(teacher).not.toHaveTitle(/help/);
     await end({ interruptsGroup: true });
     const record = await readDownload(teacher, () => click('Save the class record'));
     expect(record).toMatch(/Leader election.*Crash Raft/s);

@@ -30,7 +30,7 @@ import { ActivityPanel } from './lobby/ActivityPanel.js';
 import { GroupLabsCard, GroupLobby } from './lobby/GroupLobby.js';
 import { SeatingPanel } from './lobby/SeatingPanel.js';
 import { EndActivityDialog, MoveGroupsDialog } from './overview/dialogs.js';
-import { Overview } from './overview/Overview.js';
+import { followStuckGroups, Overview } from './overview/Overview.js';
 import { PictureReporter } from './results/FinalPicture.js';
 import { ResultsPage } from './results/ResultsPage.js';
 import { followGroupResults } from './results/record-results.js';
@@ -142,7 +142,7 @@ function renderPage(stores: Stores): JSX.Element | false {
   return <Overview assignment={assignment} />;
 }
 
-/** Follows the teacher's choice of page, and records the results. Renders nothing. */
+/** Follows the teacher's choice of page, records the results and updates the tab's title. Renders nothing. */
 function Supervision() {
   const stores = useStores();
   useEffect(() => followGroupPage(stores), [stores.room]);
@@ -151,7 +151,9 @@ function Supervision() {
     () => (isRecording ? followGroupResults(requireRoom(stores.room)) : undefined),
     [stores.room, isRecording],
   );
-  const { serial, activity } = getAssignment(stores.room) ?? {};
+  const assignment = getAssignment(stores.room);
+  const { serial, activity, paused } = assignment ?? {};
+  useEffect(() => (assignment ? followStuckGroups(stores, assignment) : undefined), [serial, paused]);
   useEffect(() => {
     if (isRecording) stores.commands.actInBackground(() => loadQuestions(activity));
   }, [serial, isRecording]);

@@ -6,14 +6,16 @@ import { usePicture } from '../picture/use-picture.js';
 import { useRoom, useStores } from '../stores/index.js';
 import { showsLessonOrLab } from '../stores/room.js';
 
-/** Puts the node's name and role in the tab's title, so that a user with several tabs can find the leader. */
+/** Puts any alert and the node's name and role in the tab's title, for a user who has several tabs. */
 export function TabTitle() {
   const { cluster, room, roster, navigation } = useStores();
   const actor = usePicture().actors.find(({ isSelf }) => isSelf);
   // The lobby follows no trace, so the role would be out of date there.
   const hasRole = isRunActive(cluster) && (navigation.view.value === 'cluster' || showsLessonOrLab(room));
   const [role] = hasRole ? redact(actor?.role?.text ?? '').split(', ') : [];
-  const title = [roster.self?.name, role || 'Quorate'].filter(Boolean).join(' · ');
+  const title = [navigation.titleAlert.value, roster.self?.name, role || 'Quorate']
+    .filter(Boolean)
+    .join(' · ');
   useEffect(() => {
     const before = document.title;
     document.title = title;

@@ -38,6 +38,8 @@ export class NavigationStore {
   readonly groupPage: Signal<GroupPage | null> = signal(null);
   /** What the projector pages show of the results, in encoded form. Null unless this page shows the results. */
   readonly slide: Signal<string | null> = signal(null);
+  /** What needs the user's attention, for the tab's title. Null if nothing does. */
+  readonly titleAlert: Signal<string | null> = signal(null);
   /** The name of the open dialog, or null. */
   readonly overlay: Signal<string | null> = signal(null);
   /** The name of the panel that the user chose to show beside the cluster diagram, or null for the default. */

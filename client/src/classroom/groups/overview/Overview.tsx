@@ -2,7 +2,7 @@ import { getCurrentRound } from '../../../api/labs.js';
 import type { GroupActivity, GroupAssignment, GroupInfo } from '../../../api/types.js';
 import { QrCode } from '../../../ui/QrCode.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
-import { useRoom, useStores } from '../../../workbench/stores/index.js';
+import { type Stores, useRoom, useStores } from '../../../workbench/stores/index.js';
 import { getGroups, getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { groupText } from '../../../workbench/stores/text.js';
 import { useInvite } from '../../lobby/invite/invite.js';
@@ -22,6 +22,8 @@ import { isPublicScreen, showGroupPage } from '../group-page.js';
 import { formatMemberNames, getMemberName } from '../members.js';
 import { describeGroup, type GroupStatus, listNodes } from './group-status.js';
 
+/** Time between two readings of the groups' status, which depends on the age of their reports, in ms. */
+const refreshMs = 500;
 /** Maximum number of groups whose full rows fit on one screen. */
 const maxFullRows = 6;
 /** Maximum number of groups that fit on the projector with two lines each. */
@@ -202,12 +204,30 @@ function Rounds({ activity, group: { report } }: GroupRowProps) {
 /** Returns a function that describes a group as this page sees it, and rerenders as time passes. */
 export function useGroupStatus(assignment: GroupAssignment): (group: GroupInfo) => GroupStatus {
   const stores = useStores();
+  usePeriodicRerender(refreshMs);
+  return (group) => readStatus(stores, assignment, group);
+}
+
+function readStatus(stores: Stores, assignment: GroupAssignment, group: GroupInfo): GroupStatus {
   const { room } = stores;
-  usePeriodicRerender(500);
-  return (group) =>
-    describeGroup(assignment, group, room?.dateMs() ?? 0, {
-      isPublic: isPublicScreen(stores),
-      nameOf: (id) => getMemberName(room, id),
-      isInRoom: (id) => getTabs(room).some((tab) => tab.id === id && tab.presence === 'here'),
-    });
+  return describeGroup(assignment, group, room?.dateMs() ?? 0, {
+    isPublic: isPublicScreen(stores),
+    nameOf: (id) => getMemberName(room, id),
+    isInRoom: (id) => getTabs(room).some((tab) => tab.id === id && tab.presence === 'here'),
+  });
+}
+
+/** Shows in the tab's title how many groups need help, even while the page is hidden. Returns a function that stops. */
+export function followStuckGroups(stores: Stores, assignment: GroupAssignment): () => void {
+  const { room, navigation } = stores;
+  const timer = setInterval(() => {
+    const { length } = getGroups(room).filter(
+      (group) => readStatus(stores, assignment, group).kind === 'stuck',
+    );
+    navigation.titleAlert.value = length > 0 ? groupStatusText.value.needHelp(length) : null;
+  }, refreshMs);
+  return () => {
+    clearInterval(timer);
+    navigation.titleAlert.value = null;
+  };
 }
