@@ -264,7 +264,7 @@ test('the editor runs tests in the offline file @full', async ({ page, context }
   await expect(page.getByText('All tests passed.')).toBeVisible({ timeout: 60_000 });
   await page.reload();
   await expect(getCodeEditor(page)).toContainText('PingNode');
-  await page.getByRole('link', { name: 'Course' }).click();
+  await page.getByRole('link', { name: 'Course', exact: true }).click();
   await expect(page.getByRole('link', { name: /^Start: / })).toBeVisible();
 });
 

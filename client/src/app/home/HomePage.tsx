@@ -45,7 +45,9 @@ export function HomePage({ onEnter, typedCode, demo, rejoinButtons, saveButton }
           <h1>
             <span>{text.title}</span> <span>{text.challenge}</span>
           </h1>
-          <p>{text.intro}</p>
+          <p>
+            {text.intro} <a href={formatRoute('contents', {})}>{text.takeCourse}</a>
+          </p>
           <div class="landing-start with-server">
             <Button kind="main" onClick={start}>
               {text.startCluster}

@@ -7,7 +7,8 @@ const english = {
   title: 'Every tab is a node.',
   challenge: 'Close one.',
   intro:
-    'Run Raft, Paxos or PBFT between real browser tabs, alone or with friends. Crash the leader, split the network, tell lies, and see what survives.',
+    'Run Raft, Paxos or PBFT between real browser tabs. Crash the leader, split the network and tell lies. New to consensus?',
+  takeCourse: 'Take the course.',
   noAccount: 'No account.\nFriends join by QR code.',
   learnAbout: 'A course: predict, then switch a rule off and watch.',
   hostAbout: 'Tables of phones, each with its own cluster.',

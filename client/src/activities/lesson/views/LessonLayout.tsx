@@ -99,8 +99,11 @@ function chooseScrollTop(isPlaying: boolean, isUnread: boolean): number {
   const control = '.step-question:enabled, .experiment-control';
   if (isUnread || document.querySelector(control) === null || (isPlaying && !isPinned)) return start;
   const aboveControl = measure(control, 'top') - (isPinned ? sceneBottom : 0);
-  // The takeaway is below the control, and takes the place of the experiment's instructions.
-  if (isPinned && document.querySelector('.takeaway[open]') !== null) return aboveControl;
+  // The takeaway and the way onward take the place of the experiment's instructions.
+  if (isPinned && document.querySelector('.takeaway[open]') !== null) {
+    const bottom = Math.max(measure('.takeaway', 'bottom'), measure('.lesson-buttons', 'bottom'));
+    return Math.max(aboveControl, bottom - innerHeight);
+  }
   const end = document.querySelector('.takeaway:not([open])') === null ? '.lesson-step' : '.experiment';
   const toControl = Math.min(measure(end, 'bottom') - innerHeight, aboveControl);
   const isAnswered = document.querySelector('.step-question:enabled [aria-pressed="true"]') !== null;

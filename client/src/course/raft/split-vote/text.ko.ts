@@ -5,8 +5,10 @@ export const splitVoteLesson: typeof text.value = {
     label: '선거 타임아웃',
     formatValue: (maxMs) => `150~${maxMs}ms`,
     describe: ({ splitVotes }) => {
-      const share = `${splitVotes.length}회 중 ${splitVotes.filter((count) => count > 0).length}회`;
-      return { summary: `${share} 표 분산`, headline: `이 범위에서는 ${share} 표가 갈립니다.` };
+      const split = splitVotes.filter((count) => count > 0).length;
+      const share = `${splitVotes.length}회 중 ${split}회`;
+      const advice = 2 * split > splitVotes.length ? ' 범위를 넓혀 보세요.' : '';
+      return { summary: `${share} 표 분산`, headline: `${share} 표가 갈립니다.${advice}` };
     },
   }),
   figure: {

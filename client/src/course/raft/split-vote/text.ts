@@ -9,8 +9,10 @@ export const text = defineText('splitVoteLesson', {
     label: 'Election timeout',
     formatValue: (maxMs: number) => `150–${maxMs} ms`,
     describe: ({ splitVotes }: Sample) => {
-      const share = `${splitVotes.filter((count) => count > 0).length} of ${splitVotes.length}`;
-      return { summary: `${share} split`, headline: `With this range, ${share} runs have a split vote.` };
+      const split = splitVotes.filter((count) => count > 0).length;
+      const share = `${split} of ${splitVotes.length}`;
+      const advice = 2 * split > splitVotes.length ? ' Try a wider range.' : '';
+      return { summary: `${share} split`, headline: `${share} runs have a split vote.${advice}` };
     },
   }),
   figure: {

@@ -91,7 +91,7 @@ export function drawDiscovery(run: TracedRun): Figure {
     describePromises(run),
     {
       rows: [
-        labelMessages(reports, ({ summary }) => `ACK-E ${summary['currentEpoch']}, ${summary['last']}`),
+        labelMessages(reports, ({ summary }) => `ACK-E zxid ${summary['last']}`),
         ...comparisons.map((comparison) => [{ at: elected, text: comparison }]),
       ],
     },

@@ -11,7 +11,7 @@ testLesson('nodes that have accepted a new epoch reject older ones', zabDiscover
   expect(at('report').labels).toEqual(
     expect.arrayContaining([
       'CEPOCH 1',
-      'ACK-E 1, (0, 0)',
+      'ACK-E zxid (0, 0)',
       'last synchronized epoch: 1 vs 1',
       expect.stringMatching(/^tied, so last zxid: .+ \(0, 0\) vs .+ \(1, 1\)$/),
     ]),
