@@ -5,10 +5,12 @@ import { findLesson } from '../course/curriculum.js';
 import {
   listBookmarks,
   listCompleted,
+  loadLabs,
   markCompleted,
   reloadProgress,
   resetProgress,
   saveBookmark,
+  saveLab,
 } from './progress.js';
 
 const election = findLesson('leader-election') ?? expect.fail('the lesson is missing');
@@ -50,4 +52,12 @@ it.each(['{', 'null', '[{"lesson":"gossip","step":"2"}]'])('ignores the damaged 
   stored.set('quorate.bookmarks', text);
   reloadProgress();
   expect(listBookmarks()).toEqual([]);
+});
+
+it('discards lab results from before the rounds were reordered, and keeps new ones', () => {
+  const saved = { round: 2, verdicts: ['committed'], answers: [] };
+  stored.set('quorate.labs', JSON.stringify({ 'crash-raft': saved }));
+  expect(loadLabs()).toEqual({});
+  saveLab('recover-zab', saved);
+  expect(loadLabs()).toEqual({ 'recover-zab': saved });
 });

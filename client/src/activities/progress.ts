@@ -20,7 +20,13 @@ const savedLabSchema = v.object({
   verdicts: v.array(v.nullable(v.string())),
   answers: v.array(v.object({ node: v.string(), question: v.string(), choice: v.string() })),
 });
-const storedLabsSchema = v.pipe(v.string(), v.parseJson(), v.record(v.string(), savedLabSchema));
+/** Results are stored by the position of their round, so this number must increase when a lab's rounds are reordered. */
+const labsFormat = 2;
+const storedLabsSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({ format: v.literal(labsFormat), labs: v.record(v.string(), savedLabSchema) }),
+);
 
 /** The learner's round, results and predictions in a lab. The round after the last one is the summary. */
 export type SavedLab = Readonly<v.InferOutput<typeof savedLabSchema>>;
@@ -63,11 +69,11 @@ export function saveBookmark(bookmark: Bookmark): void {
 
 export function loadLabs(): { readonly [id: string]: SavedLab } {
   const stored = v.safeParse(storedLabsSchema, loadPreference(labsKey));
-  return stored.success ? stored.output : {};
+  return stored.success ? stored.output.labs : {};
 }
 
 export function saveLab(id: string, saved: SavedLab): void {
-  savePreference(labsKey, JSON.stringify({ ...loadLabs(), [id]: saved }));
+  savePreference(labsKey, JSON.stringify({ format: labsFormat, labs: { ...loadLabs(), [id]: saved } }));
 }
 
 /** Deletes all completions, bookmarks and lab results in this browser. */

@@ -322,7 +322,7 @@ export interface QuorateApi extends ClientApi, RunControlApi {
   setLessonView(view: LessonView): Promise<void>;
   /** Sets what students are allowed to do. Host and co-hosts only. */
   setStudentPermissions(studentPermissions: StudentPermissions): Promise<void>;
-  /** Starts or stops recording who answers, from the next poll or group activity on. Host and co-hosts only. */
+  /** Starts or stops recording who is present, and who answers the polls and group activities from now on. Host and co-hosts only. */
   recordParticipation(wanted: boolean): Promise<void>;
   /** Sets the preset values that anyone can submit with one click. Host and co-hosts only. */
   setPresets(presets: SuggestedCommandValues): Promise<void>;

@@ -85,7 +85,7 @@ export const editor: EditorText = {
     unknownAssignment: '링크가 가리키는 과제가 없어 첫 번째 과제를 열었습니다.',
   },
 
-  play: '실행해 보기',
+  play: '직접 조작하기',
   playTitle: '이 코드를 자유 실험에서 실행합니다',
   runTests: '테스트 실행',
   runReplay: '재현하기',

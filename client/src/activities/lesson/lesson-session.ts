@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals';
+import { getOwn } from '@quorate/protocols/core';
 import { SimulatedCluster } from '../../cluster/simulated/simulated-cluster.js';
 import { createExampleNodes } from '../../workbench/setup/example-nodes.js';
 import { markCompleted } from '../progress.js';
@@ -79,7 +80,13 @@ export class LessonSession {
 
   /** Replays the lesson without animation up to a position, or to its end if it has fewer steps. */
   async replayTo({ step, choices }: LessonPosition): Promise<void> {
-    this.choices.value = choices;
+    const { steps } = this.entry.lesson.text.peek();
+    // A bookmark or a link from another version may name a choice that no longer exists.
+    this.choices.value = Object.fromEntries(
+      Object.entries(choices).filter(([name, choice]) =>
+        Object.hasOwn(getOwn(steps, name)?.choices ?? {}, choice),
+      ),
+    );
     do await this.#advance();
     while (this.#runner.scenes.length < step && !this.#runner.isFinished);
   }

@@ -124,7 +124,7 @@ function renderPage(stores: Stores): JSX.Element | false {
   if (info === null || isRunActive(cluster) || info.lesson !== null || info.poll !== null) return false;
   const page = navigation.groupPage.value;
   // The results outlast the activity and the groups.
-  if (page?.name === 'results') return <ResultsPage page={page} />;
+  if (page?.name === 'results' && canManageRoom(room)) return <ResultsPage page={page} />;
   const slide =
     isSpectator(room) && info.projectorPanel?.name === 'results' && decodeSlide(info.projectorPanel.data);
   if (slide) return <SlidePage slide={slide} />;

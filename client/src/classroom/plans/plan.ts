@@ -31,16 +31,23 @@ export type Plan = v.InferOutput<typeof PlanSchema>;
 /** A mistake in a plan's file. `line` counts from 1, and is null if the mistake concerns the whole file. */
 export type PlanProblem = { readonly line: number | null; readonly message: string };
 
+/** A stored plan is not checked again, so this number must increase when the lessons' steps or questions change. */
+const planFormat = 2;
+const StoredPlanSchema = v.pipe(
+  v.object({ format: v.literal(planFormat), plan: PlanSchema }),
+  v.transform(({ plan }) => plan),
+);
+
 const planKey = 'quorate.plan';
 const positionKey = 'quorate.planPosition';
 
 /** The plan that is open in this browser. It is stored in parsed form, so a reload does not need the parser. */
-export const currentPlan = signal(load(planKey, PlanSchema));
+export const currentPlan = signal(load(planKey, StoredPlanSchema));
 const position = signal(load(positionKey, PositionSchema));
 
 // A teacher may rehearse and edit in one tab while the room is open in another.
 followPreference(planKey, () => {
-  currentPlan.value = load(planKey, PlanSchema);
+  currentPlan.value = load(planKey, StoredPlanSchema);
 });
 
 /** Returns a stored value, or null if it is missing or has another version's format. */
@@ -57,7 +64,7 @@ function load<Value>(key: string, schema: v.GenericSchema<unknown, Value>): Valu
 export function setPlan(plan: Plan | null): boolean {
   currentPlan.value = plan;
   if (plan === null) setPosition('', -1);
-  return savePreference(planKey, plan && JSON.stringify(plan));
+  return savePreference(planKey, plan && JSON.stringify({ format: planFormat, plan }));
 }
 
 /** Returns the index of the item that a room started last, or -1 if it has started none of this plan's. */

@@ -1,4 +1,5 @@
 import { getOwn } from '@quorate/protocols/core';
+import { useRef } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
 import { Menu } from '../../../ui/Menu.js';
 import { ActionBar } from '../../../workbench/actions/ActionBar.js';
@@ -23,6 +24,8 @@ type GoalProps = LabViewProps & { readonly goalText: GoalText };
 export function Play({ view }: LabViewProps) {
   const text = labsText.value;
   const { driver, progress, round } = view;
+  const hasBeenCurrent = useRef(false);
+  hasBeenCurrent.current ||= view.self === null || view.shared.rank !== null;
   const goal = findGoal(driver.lab, progress);
   if (goal?.byHand !== undefined)
     return (
@@ -35,7 +38,7 @@ export function Play({ view }: LabViewProps) {
     );
   const goalText = getOwn(round.text().goals, progress.goal ?? '')?.(view.markUp());
   if (goal === undefined || goalText === undefined) return <UnknownRound />;
-  const { instruction, isOwnTurn } = chooseInstruction(view, goalText);
+  const { instruction, isOwnTurn } = chooseInstruction(view, goalText, hasBeenCurrent.current);
   const label = isOwnTurn ? text.yourTurn : goal.View === undefined && text.goal;
   const sentence = (
     <>
@@ -70,11 +73,11 @@ export function Play({ view }: LabViewProps) {
   );
 }
 
-function chooseInstruction(view: LabView, goalText: GoalText) {
-  const { driver, shared, progress, self, isAlone, markUp } = view;
+function chooseInstruction(view: LabView, goalText: GoalText, hasBeenCurrent: boolean) {
+  const { driver, progress, self, isAlone, markUp } = view;
   const catchingUp = { instruction: labsText.value.catchingUp, isOwnTurn: false };
-  // A reopened page starts with the progress that it had when it closed.
-  if (self !== null && shared.rank === null) return catchingUp;
+  // A reopened page starts with the progress that it had when it closed. A page that is cut off later keeps its goal.
+  if (!hasBeenCurrent) return catchingUp;
   const node = driver.findNodeToRestart();
   if (node !== undefined)
     return {

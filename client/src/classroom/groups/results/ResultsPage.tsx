@@ -83,7 +83,7 @@ export function ResultsPage({ page }: { readonly page: ResultsChoice }) {
             number={number}
             question={question}
             correct={correct}
-            isLab={activity.lab !== null}
+            isLab={isLab(activity)}
           />
         ))}
       </ul>
@@ -106,8 +106,13 @@ function useProjection(slide: Slide): void {
   );
 }
 
-function getLabel({ lab }: RecordedActivity, { round }: RecordedQuestion): string {
-  return groupsText.value[lab === null ? 'step' : 'round'](round ?? 1);
+/** A record from version 2.1 does not name its lab, but only a lab has runs. */
+function isLab({ lab, questions }: RecordedActivity): boolean {
+  return lab !== null || questions.some(({ runs }) => runs.length > 0);
+}
+
+function getLabel(activity: RecordedActivity, { round }: RecordedQuestion): string {
+  return groupsText.value[isLab(activity) ? 'round' : 'step'](round ?? 1);
 }
 
 function QuestionTabs({ activity, round }: { readonly activity: RecordedActivity; readonly round: number }) {

@@ -6,7 +6,7 @@ export const gossipLesson: typeof text.value = {
     formatValue: (fanOut) => `${fanOut}`,
     describe: ({ reached, missed, completeRuns, meanCopies }) => ({
       summary: `모두 받을 확률 ${completeRuns}%, 사본 ${Math.round(meanCopies)}개`,
-      headline: `이번에는 ${reached + missed}개 중 ${reached}개가 받았습니다. 100번 중 ${completeRuns}번은 모두 받습니다.`,
+      headline: `이번에는 ${reached + missed}개 중 ${reached}개가 받았습니다. 모두 받은 실행은 100회 중 ${completeRuns}회입니다.`,
     }),
   }),
   figure: {

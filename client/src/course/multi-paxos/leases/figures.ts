@@ -20,6 +20,15 @@ export const leaseMs = Math.round(grantMs / (1 + driftPercent / 100));
 
 /** Draws the old leader with a reader, the other two nodes with a writer, and the lease on a time axis. */
 export function drawLease(run: TracedRun): Figure {
+  return drawNodes(run, true);
+}
+
+/** Omits the old leader's lease, because the learner must work out whether it has expired. */
+export function drawQuestion(run: TracedRun): Figure {
+  return drawNodes(run, false);
+}
+
+function drawNodes(run: TracedRun, showsLease: boolean): Figure {
   const [leader = '', successor = '', third = ''] = run.voters;
   const labels = text.value.figure;
   const isPartitioned = run.isCut(leader, successor);
@@ -32,7 +41,11 @@ export function drawLease(run: TracedRun): Figure {
   );
   const actors = [
     {
-      ...describeNode(run, leader, describeLeaseClock(run).slice(0, isAnswerHidden ? 1 : 2)),
+      ...describeNode(
+        run,
+        leader,
+        showsLease ? describeLeaseClock(run).slice(0, isAnswerHidden ? 1 : 2) : [],
+      ),
       x: 0.22,
       y: 0.1,
     },
@@ -56,7 +69,7 @@ export function drawLease(run: TracedRun): Figure {
       partitionAt: isPartitioned ? 0.5 : undefined,
       minSize: { width: 360, height: 260 },
     }),
-    drawTimeAxis(run),
+    drawTimeAxis(run, showsLease),
   ];
 }
 
@@ -140,7 +153,7 @@ function describeWrite(run: TracedRun): readonly Arrow[] {
   }));
 }
 
-function drawTimeAxis(run: TracedRun): Panel {
+function drawTimeAxis(run: TracedRun, showsLease: boolean): Panel {
   const [leader = '', successor = ''] = run.voters;
   const labels = text.value.figure;
   const renewal = findRenewal(run);
@@ -157,7 +170,7 @@ function drawTimeAxis(run: TracedRun): Panel {
     rows: [
       {
         label: labels.lease(run.nameOf(leader), Math.round(100 - 100 * getClockRate(run))),
-        spans: [{ from, to: getLeaseEndMs(run), tone: 'muted' }],
+        spans: showsLease ? [{ from, to: getLeaseEndMs(run), tone: 'muted' }] : [],
       },
       {
         label: (elected === undefined ? labels.grantOf : labels.leads)(run.nameOf(successor)),

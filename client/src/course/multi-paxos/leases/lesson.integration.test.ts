@@ -29,6 +29,8 @@ testLesson('a leader with a slow clock serves a stale read under its lease', lea
   expect(violatedAt('predict')).toEqual([]);
   expect(at('stale').notes('read-by-lease')).toMatchObject([{ node: leader, data: { index: pizzaSlot } }]);
 
+  expect(at('drift').labels.join()).toContain('of 400 ms');
+  expect(at('predict').labels.join()).not.toContain('of 400 ms');
   expect(at('stale').labels).toEqual(expect.arrayContaining(['stale', '2. OK', 'unsafe overlap']));
   expect(violatedAt('stale')).toEqual(['fresh-reads']);
 });

@@ -6,7 +6,7 @@ import { createPartitionFaults } from '../../../cluster/state/faults/partition-f
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { electionTimer, electLeader, path, startMultiPaxos, submitUntilLearned } from '../set-up.js';
 import prose from './en.md';
-import { drawLease, driftPercent, grantMs, leaseMs } from './figures.js';
+import { drawLease, drawQuestion, driftPercent, grantMs, leaseMs } from './figures.js';
 import { text } from './text.js';
 
 /** The lease then outlasts the lesson, even on slow tabs. */
@@ -35,7 +35,7 @@ export const leases = defineLesson({
   steps: {
     lease: { figure: drawLease },
     drift: { figure: drawLease },
-    predict: { figure: drawLease, answer: 'stale' },
+    predict: { figure: drawQuestion, answer: 'stale' },
     stale: { figure: drawLease },
     explore: {},
   },

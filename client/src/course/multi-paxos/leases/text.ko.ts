@@ -8,7 +8,7 @@ export const leasesLesson: typeof text.value = {
       isViolation
         ? {
             summary: '오래된 읽기',
-            headline: `읽을 때까지 ${leader}의 리스가 남아 오래된 값이 읽힙니다.`,
+            headline: `읽는 시점에도 ${leader}의 리스가 끝나지 않아 예전 값이 나옵니다.`,
           }
         : {
             summary: '응답 없음',
@@ -31,7 +31,7 @@ export const leasesLesson: typeof text.value = {
     elapsed: (name, ms, totalMs) => `${name} ${ms}/${totalMs}ms 경과`,
     lease: (name, slowPercent) => `${name}의 리스${slowPercent > 0 ? `, 시계 ${slowPercent}% 느림` : ''}`,
     grantOf: (name) => `${name}의 승인`,
-    leads: (name) => `${name}의 승인, 그 뒤로는 리더`,
+    leads: (name) => `${name}의 승인 기간과 리더 기간`,
     overlap: '위험 구간',
   },
 };
