@@ -24,7 +24,7 @@ function askDelivery(facts: DeliverySituation): Prompt {
   const { message, delivered, heldBack, missingCauses } = facts;
   const causes = missingCauses.map(
     (cause) =>
-      `${josa(message.origin, '은/는')} ${josa(describe(cause), '을/를')} 전달받은 뒤에 이 메시지를 보냈습니다. 내 노드에는 ${josa(`“${cause.value}”`, '이/가')} 아직 오지 않았습니다.`,
+      `${josa(message.origin, '은/는')} ${josa(describe(cause), '을/를')} 전달한 뒤에 이 메시지를 보냈습니다. 내 노드에는 ${josa(`“${cause.value}”`, '이/가')} 아직 오지 않았습니다.`,
   );
   return {
     message: describeArrival(facts),
@@ -161,7 +161,7 @@ export const broadcastQuiz: typeof text.value = {
     senderCrashed: (facts) => ({
       ...askOrder(facts),
       explanation:
-        '리더는 이미 두 메시지를 이 순서로 전달했습니다. 송신자가 다운되어도 메시지는 정상 노드 모두에 전달되거나 어디에도 전달되지 않아야 합니다(원자성).',
+        '리더는 이미 두 메시지를 이 순서로 전달했습니다. 송신자가 다운되어도 메시지는 정상 노드 모두에 전달되거나 어디에도 전달되지 않아야 합니다(원자성, 또는 일치성).',
     }),
     firstCopy: (facts) => ({
       ...askGossip(facts),
@@ -170,7 +170,8 @@ export const broadcastQuiz: typeof text.value = {
     }),
     secondCopy: (facts) => ({
       ...askGossip(facts),
-      explanation: '첫 사본을 받았을 때 이미 중계했습니다. 중복까지 모두 중계하면 가십이 끝나지 않습니다.',
+      explanation:
+        '첫 사본을 받았을 때 이미 중계했습니다. 홉 수 제한 없이 중복까지 중계하면 가십이 끝나지 않습니다.',
     }),
   },
 };

@@ -161,7 +161,7 @@ export const text = defineText('broadcastQuiz', {
     senderCrashed: (facts: OrderSituation) => ({
       ...askOrder(facts),
       explanation:
-        'The leader has delivered both, in this order. All correct nodes deliver a message or none does (atomicity), even if its origin crashes.',
+        'The leader has delivered both, in this order. All correct nodes deliver a message or none does (atomicity, also called agreement), even if its origin crashes.',
     }),
     firstCopy: (facts: GossipSituation) => ({
       ...askGossip(facts),
@@ -171,7 +171,7 @@ export const text = defineText('broadcastQuiz', {
     secondCopy: (facts: GossipSituation) => ({
       ...askGossip(facts),
       explanation:
-        'You forwarded the first copy. If every duplicate were forwarded too, the gossip would never end.',
+        'You forwarded the first copy. Forwarding every duplicate too, without a limit on hops, would never end.',
     }),
   },
 });

@@ -49,12 +49,12 @@ export const pbftQuiz: typeof text.value = {
   rules: {
     prePrepare: {
       statement:
-        '현재 뷰의 프라이머리가 보낸 PRE-PREPARE만 수락하고, 한 뷰에서는 순번마다 다이제스트를 하나만 수락합니다. 새 뷰는 NEW-VIEW로 시작하며, 백업은 그 안의 제안이 첨부된 VIEW-CHANGE와 맞는지 확인합니다. VIEW-CHANGE는 레플리카 2f + 1개가 그 뷰를 요청한 것이어야 합니다.',
+        '프라이머리가 보낸 현재 뷰의 PRE-PREPARE만, 순번마다 하나씩 수락합니다. NEW-VIEW에는 그 뷰를 요청한 레플리카 2f + 1개의 VIEW-CHANGE가 있어야 하고, 거기 보고된 순번마다 최신 prepared 요청을 다시 제안해야 합니다.',
       source: `${paper} 4.2절, 4.4절`,
     },
     prepared: {
       statement:
-        'PRE-PREPARE를 수락하고, 그와 일치하는 PREPARE를 서로 다른 백업에게서 2f개 모으면 prepared 상태가 됩니다.',
+        'PRE-PREPARE를 수락하고, 그와 일치하는 PREPARE를 서로 다른 백업에게서 2f개 모으면 prepared 상태가 됩니다. 그때에만 COMMIT을 보냅니다.',
       source: `${paper} 4.2절, prepared 조건`,
     },
     committed: {

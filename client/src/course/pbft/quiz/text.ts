@@ -46,12 +46,12 @@ export const text = defineText('pbftQuiz', {
   rules: {
     prePrepare: {
       statement:
-        'Accept a PRE-PREPARE only from the primary of your view, and only one digest per sequence number in that view. A new view starts with a NEW-VIEW, whose PRE-PREPAREs you check against 2f + 1 replicas’ VIEW-CHANGEs for that view.',
+        'Accept a PRE-PREPARE only for your view, from its primary, and only one digest per sequence number. A NEW-VIEW must re-propose each number’s latest prepared request in 2f + 1 replicas’ VIEW-CHANGEs for that view.',
       source: `${paper}, sections 4.2 and 4.4`,
     },
     prepared: {
       statement:
-        'A request is prepared with its PRE-PREPARE and 2f matching PREPAREs from different backups.',
+        'A request is prepared with its PRE-PREPARE and 2f matching PREPAREs from different backups. Only then send COMMIT.',
       source: `${paper}, section 4.2, the predicate “prepared”`,
     },
     committed: {

@@ -54,7 +54,7 @@ export const raftQuiz: typeof text.value = {
     },
     logMatching: {
       statement:
-        '리더는 새 엔트리와 함께 바로 앞 엔트리의 인덱스와 임기를 보냅니다. 내 로그에 그 엔트리가 있을 때만 수락합니다.',
+        '리더는 새 엔트리와 함께 바로 앞 엔트리의 인덱스와 임기를 보냅니다. 내 로그에 그 엔트리가 있을 때만 수락합니다. 충돌하는 엔트리부터 끝까지 지우고, 저장한 뒤 응답합니다.',
       source: 'Raft 논문 5.3절',
     },
     electionRestriction: {
@@ -98,7 +98,7 @@ export const raftQuiz: typeof text.value = {
     }),
     newerLog: (facts) => ({
       ...ask(facts),
-      explanation: `길이는 내 로그가 더 길지만, 마지막 엔트리의 임기는 ${facts.from} 쪽이 더 높습니다. 길이보다 임기를 먼저 비교합니다. 내 로그의 끝부분은 커밋된 적이 없습니다.`,
+      explanation: `길이는 내 로그가 더 길지만, 마지막 엔트리의 임기는 ${facts.from} 쪽이 더 높습니다. 길이보다 임기를 먼저 비교합니다. 내 로그의 끝부분이 커밋된 것이라면 이 후보는 과반수를 얻지 못합니다.`,
     }),
     shorterLog: (facts) => ({
       ...ask(facts),

@@ -54,7 +54,7 @@ export const text = defineText('raftQuiz', {
     },
     logMatching: {
       statement:
-        'Accept the leader’s entries only if your log has the entry before them, with the same index and term.',
+        'Accept the leader’s entries only if your log has the entry before them, with the same index and term. Truncate your log at a conflict, and save before you answer.',
       source: 'Raft paper, section 5.3',
     },
     electionRestriction: {
@@ -98,7 +98,7 @@ export const text = defineText('raftQuiz', {
     }),
     newerLog: (facts: RaftSituation) => ({
       ...ask(facts),
-      explanation: `Your log is longer, but ${facts.from}’s last entry has a higher term, and terms are compared first. Your extra entries were never committed.`,
+      explanation: `Your log is longer, but ${facts.from}’s last entry has a higher term, and terms are compared first. If your extra entries are committed, it cannot win a majority.`,
     }),
     shorterLog: (facts: RaftSituation) => ({
       ...ask(facts),

@@ -80,7 +80,7 @@ export const zabQuiz: typeof text.value = {
     },
     synchronization: {
       statement:
-        '팔로워가 뒤처졌으면 DIFF, 히스토리가 갈라졌으면 TRUNC, 필요한 트랜잭션이 이미 압축되었으면 SNAP을 보냅니다.',
+        '에포크를 수락한 정족수의 최신 히스토리로 시작합니다. 팔로워가 뒤처졌으면 DIFF, 히스토리가 갈라졌으면 TRUNC, 필요한 트랜잭션이 이미 압축되었으면 SNAP을 보냅니다.',
       source: `${paper}, 2단계. DIFF, TRUNC, SNAP은 ZooKeeper 구현의 메시지`,
     },
     proposal: {

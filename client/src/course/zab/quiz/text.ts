@@ -79,7 +79,7 @@ export const text = defineText('zabQuiz', {
     },
     synchronization: {
       statement:
-        'Send DIFF to a follower that is behind, TRUNC if it has diverged, and SNAP if it needs transactions that you have compacted.',
+        'Start from the most recent history in the quorum that accepted your epoch. Send DIFF to a follower that is behind, TRUNC if it has diverged, and SNAP if it needs transactions that you have compacted.',
       source: `${paper}, phase 2. DIFF, TRUNC and SNAP are from ZooKeeper’s implementation`,
     },
     proposal: {
