@@ -157,7 +157,7 @@ test('students choose their table, and the projector follows the teacher to the 
   // No group has finished the first round, so its answer was hidden until the end.
   await press(teacher, 'Compare results');
   await expect(projector.locator('.class-prediction')).toHaveText([
-    /chooses nobody\. 0$/,
+    /hold an election\. 0$/,
     /0$/,
     /✓ correct.* 3$/,
   ]);
