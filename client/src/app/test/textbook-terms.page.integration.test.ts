@@ -36,7 +36,7 @@ async function start(protocol: string, tabs: number, options = getChosenOptions(
 
 test('PBFT: the on-screen headline reports a view change without revealing which node is Byzantine', async () => {
   const { app, stores, leader, others, waitForHeadline } = await start('pbft', 4);
-  await waitForHeadline(/the primary\. .*3f\s\+\s1/);
+  await waitForHeadline(/the primary\. .*4 replicas tolerate 1 Byzantine node/);
   await app.sim.waitFor(app.quorate.byzantine.add(leader, 'silent'));
   await app.sim.waitFor(app.quorate.speed.set(1 / 20));
   stores.commands.act(() => app.quorate.submitAt(others[0] ?? '', { op: 'put', path: '/a', value: 1 }));
