@@ -101,7 +101,7 @@ test('on a phone, the card keeps its place, and can be skipped, hidden and shown
   await card.getByLabel('Skip or hide').click();
   await card.getByRole('button', { name: 'Skip this experiment' }).click();
   await expect(card).toContainText('Who will lead next?', patiently);
-  await expect(card).not.toContainText('must store it');
+  await expect(card).not.toContainText('must store');
   expect(await card.boundingBox()).toEqual(place);
   await card.getByLabel('Skip or hide').click();
   await card.getByRole('button', { name: 'Hide suggestions' }).click();

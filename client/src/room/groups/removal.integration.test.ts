@@ -156,8 +156,8 @@ describe('after the removal of a member', () => {
     const [ada, absent] = [sim.tab(2), sim.tab(4)];
     absent.close();
     sim.advance(15_000);
-    await sim.waitFor(driver.open(2));
-    await play(2);
+    await sim.waitFor(driver.open(3));
+    await play(3);
     const { run, attemptId } = driver.progress;
     await sim.waitFor(sim.host.quorate.members.remove(absent.id));
     await sim.advanceWithPromises(8_000);
