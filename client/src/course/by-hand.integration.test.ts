@@ -79,6 +79,7 @@ describe.each([
       late: 'ignore ignore',
       history: 'newest unknown',
       synchronize: 'store store',
+      establish: 'commit',
     },
   },
 ])('the round by hand of $id', ({ id, lab, round, answers }) => {
