@@ -1,6 +1,7 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { type LabProgress, maxScriptedRequests } from '../../api/labs.js';
 import { identifyRequest } from '../../cluster/state/narration/command-entry.js';
+import { getPaxosNodeState, toRequest } from '../../protocols/paxos/ballots.js';
 import type { Stage } from '../stage/stage.js';
 import { listAvailableTabs } from '../stage/start.js';
 import type { Goal, GoalResult } from './lab.js';
@@ -170,9 +171,17 @@ export class LabJobs {
   }
 }
 
-/** Returns the requests that have reached a log. At the end of a set-up, no player has been able to submit one. */
+/**
+ * Returns the requests that have reached a log or a Paxos acceptor. At the end of a set-up, no player has been able
+ * to submit one.
+ */
 function listRequests(stage: Stage): readonly string[] {
   const entries = stage.events().flatMap((event) => (event.type === 'entryText' ? event.entries : []));
-  const requests = entries.map(([, , author, , request]) => identifyRequest({ author, request }));
+  const states = stage.status.voters.flatMap((node) => stage.observe(node) ?? []);
+  const accepted = states.flatMap((state) => getPaxosNodeState(state).accepted ?? []);
+  const requests = [
+    ...entries.map(([, , author, , request]) => ({ author, request })),
+    ...accepted.map(({ value }) => toRequest(value)),
+  ].map(identifyRequest);
   return [...new Set(requests)].slice(0, maxScriptedRequests);
 }

@@ -1,10 +1,14 @@
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import { playSoloRound } from '../../../testing/labs/solo-lab.js';
 import { getSolution } from '../../../testing/labs/solutions.js';
 import { submitValue } from '../../../testing/labs/virtual-players.js';
+import { identifyRequest } from '../../cluster/state/narration/command-entry.js';
 import { labs } from '../../course/curriculum.js';
+import { changeChosenValue } from '../../course/multi-paxos/agree-with-paxos/ballots.js';
+import { agreeWithPaxos } from '../../course/multi-paxos/agree-with-paxos/lab.js';
 import { crashRaft } from '../../course/raft/crash-raft/lab.js';
 import { describeCommit, describeSubmission } from '../../protocols/common/log/author.js';
+import { getPaxosNodeState, toRequest } from '../../protocols/paxos/ballots.js';
 import { getProtocolView } from '../../protocols/registry.js';
 import type { LabDriver } from './driver.js';
 
@@ -46,5 +50,17 @@ it('credits a player who submits the same value at the same node as the set-up',
     await group.until(() => narrate(driver).length > 1);
     expect(narrate(driver)).toEqual([byLab, 'You submitted “pizza”. Your “pizza” is committed.']);
     await getSolution('crash-raft', round)(group);
+  });
+});
+
+it('credits the lab with the Paxos value that its set-up has proposed', async () => {
+  const round = agreeWithPaxos.rounds.indexOf(changeChosenValue) + 1;
+  await playSoloRound(agreeWithPaxos, { round }, async (group) => {
+    await group.until(() => group.progress.phase === 'play');
+    const state = group.driverOf().context.stage.observe(String(group.progress.facts['first']));
+    const accepted = state && getPaxosNodeState(state).accepted;
+    assert(accepted);
+    expect(group.progress.scripted).toEqual([identifyRequest(toRequest(accepted.value))]);
+    await getSolution('agree-with-paxos', round)(group);
   });
 });

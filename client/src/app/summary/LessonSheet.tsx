@@ -1,4 +1,3 @@
-import { useEffect } from 'preact/hooks';
 import { stripTerms } from '../../activities/glossary/terms.js';
 import { estimateClassMinutes, experimentStep } from '../../activities/lesson/lesson.js';
 import type { LessonSession } from '../../activities/lesson/lesson-session.js';
@@ -8,14 +7,9 @@ import { AnswerKey } from '../../activities/lesson/views/AnswerKey.js';
 import { ColouredSentence } from '../../activities/lesson/views/StepView.js';
 import { groupsText } from '../../classroom/groups/text.js';
 import { findPlannedWording } from '../../classroom/plans/plan.js';
-import { Button } from '../../ui/Button.js';
 import { formatRoute } from '../../ui/platform/routes.js';
-import { PageHeader } from '../../workbench/frame/Header.js';
-import { contentsText } from '../contents/text.js';
-import { printInLightTheme } from './print-theme.js';
+import { SheetPage } from './SheetPage.js';
 import { sheetText } from './text.js';
-import './summary.css';
-import './teacher-sheet.css';
 
 type Props = {
   /** A session that has reached its last step. */
@@ -26,61 +20,50 @@ type Props = {
 
 /** A lesson's printable aim, length, steps and answers, with the names and numbers of its simulation. */
 export function LessonSheet({ session, plan }: Props) {
-  useEffect(printInLightTheme, []);
   const text = sheetText.value;
   const { id, lesson } = session.entry;
   const { title, summary, source } = lesson.text.value;
   const wording = findPlannedWording(id, plan);
   const findName = (node: string) => session.cluster.nodes.value.find((each) => each.id === node)?.name;
   return (
-    <>
-      <PageHeader>
-        <Button onClick={() => print()}>{contentsText.value.print}</Button>
-      </PageHeader>
-      <main class="summary-page teacher-sheet">
-        <h1>
-          {groupsText.value.sheet}: {title}
-        </h1>
-        <p>
-          <strong>{text.aim}</strong> {summary} <span class="muted">({source})</span>
-        </p>
-        <p>
-          <strong>{groupsText.value.duration(estimateClassMinutes(lesson))}</strong> {text.lessonBasis}
-        </p>
-        {session.scenes.value.map((scene, i) => {
-          const { headline, body, question, choices = {} } = getStepText(lesson, scene, findName, wording);
-          const answer = lesson.steps[scene.step]?.answer;
-          return (
-            <section key={scene.step}>
-              <h2>
-                <span>
-                  <ColouredSentence text={`${i + 1}. ${headline}`} />
-                </span>
-              </h2>
-              <p>{stripTerms(body)}</p>
-              {question !== undefined && answer !== undefined && (
-                <>
-                  <p>
-                    <strong>{text.prediction}</strong> <ColouredSentence text={question} />
-                  </p>
-                  <AnswerKey choices={choices} answer={answer} />
-                </>
-              )}
-              {scene.step === experimentStep && (
+    <SheetPage
+      title={title}
+      rehearsal={{ href: formatRoute('lesson', { lesson: id, plan }), label: text.rehearseLesson }}
+    >
+      <p>
+        <strong>{text.aim}</strong> {summary} <span class="muted">({source})</span>
+      </p>
+      <p>
+        <strong>{groupsText.value.duration(estimateClassMinutes(lesson))}</strong> {text.lessonBasis}
+      </p>
+      {session.scenes.value.map((scene, i) => {
+        const { headline, body, question, choices = {} } = getStepText(lesson, scene, findName, wording);
+        const answer = lesson.steps[scene.step]?.answer;
+        return (
+          <section key={scene.step}>
+            <h2>
+              <span>
+                <ColouredSentence text={`${i + 1}. ${headline}`} />
+              </span>
+            </h2>
+            <p>{stripTerms(body)}</p>
+            {question !== undefined && answer !== undefined && (
+              <>
                 <p>
-                  <strong>{playerText.value.takeaway}:</strong>{' '}
-                  <ColouredSentence text={getTakeaway(lesson, wording)} />
+                  <strong>{text.prediction}</strong> <ColouredSentence text={question} />
                 </p>
-              )}
-            </section>
-          );
-        })}
-        <div class="buttons summary-controls">
-          <a class="button" href={formatRoute('lesson', { lesson: id, plan })}>
-            {text.rehearseLesson}
-          </a>
-        </div>
-      </main>
-    </>
+                <AnswerKey choices={choices} answer={answer} />
+              </>
+            )}
+            {scene.step === experimentStep && (
+              <p>
+                <strong>{playerText.value.takeaway}:</strong>{' '}
+                <ColouredSentence text={getTakeaway(lesson, wording)} />
+              </p>
+            )}
+          </section>
+        );
+      })}
+    </SheetPage>
   );
 }

@@ -1,4 +1,3 @@
-import { useEffect } from 'preact/hooks';
 import { stripTerms } from '../../activities/glossary/terms.js';
 import type { Lab, Round } from '../../activities/lab/lab.js';
 import { allowance, countScreens, estimateMinutes } from '../../activities/lab/lab.js';
@@ -6,20 +5,14 @@ import { labsText } from '../../activities/lab/text.js';
 import { getChoiceLetter } from '../../activities/lesson/step-text.js';
 import { groupsText } from '../../classroom/groups/text.js';
 import { getRoundNotes, type RoundNotes } from '../../course/teaching-notes.js';
-import { Button } from '../../ui/Button.js';
 import { formatRoute } from '../../ui/platform/routes.js';
-import { PageHeader } from '../../workbench/frame/Header.js';
-import { contentsText } from '../contents/text.js';
-import { printInLightTheme } from './print-theme.js';
+import { SheetPage } from './SheetPage.js';
 import { sheetText } from './text.js';
-import './summary.css';
-import './teacher-sheet.css';
 
 type Entry = { readonly title: string; readonly round: Round; readonly notes: RoundNotes };
 
 /** A lab's printable schedule and answer key. The questions, answers and rules are those that the students see. */
 export function TeacherSheet({ id, lab }: { readonly id: string; readonly lab: Lab }) {
-  useEffect(printInLightTheme, []);
   const text = sheetText.value;
   const { title, conclusion } = lab.text.value;
   const entries = lab.rounds.map(
@@ -31,31 +24,18 @@ export function TeacherSheet({ id, lab }: { readonly id: string; readonly lab: L
   );
   const essential = entries.flatMap(({ round, notes }) => (notes.skip === undefined ? round : []));
   return (
-    <>
-      <PageHeader>
-        <Button onClick={() => print()}>{contentsText.value.print}</Button>
-      </PageHeader>
-      <main class="summary-page teacher-sheet">
-        <h1>
-          {groupsText.value.sheet}: {title}
-        </h1>
-        <p>{stripTerms(conclusion)}</p>
-        <p>
-          <strong>{text.duration(estimateMinutes(lab.rounds), estimateMinutes(essential))}</strong>{' '}
-          {text.howToSkip(labsText.value.skip, groupsText.value.moveAll)}
-        </p>
-        <Schedule entries={entries} />
-        <p class="muted sheet-basis">{text.basis(allowance)}</p>
-        {entries.map((entry) => (
-          <RoundSection key={entry.title} {...entry} />
-        ))}
-        <div class="buttons summary-controls">
-          <a class="button" href={formatRoute('lab', { lab: id })}>
-            {text.rehearse}
-          </a>
-        </div>
-      </main>
-    </>
+    <SheetPage title={title} rehearsal={{ href: formatRoute('lab', { lab: id }), label: text.rehearse }}>
+      <p>{stripTerms(conclusion)}</p>
+      <p>
+        <strong>{text.duration(estimateMinutes(lab.rounds), estimateMinutes(essential))}</strong>{' '}
+        {text.howToSkip(labsText.value.skip, groupsText.value.moveAll)}
+      </p>
+      <Schedule entries={entries} />
+      <p class="muted sheet-basis">{text.basis(allowance)}</p>
+      {entries.map((entry) => (
+        <RoundSection key={entry.title} {...entry} />
+      ))}
+    </SheetPage>
   );
 }
 

@@ -34,6 +34,11 @@ export function isSamePaxosValue(one: ReportedPaxosValue, other: ReportedPaxosVa
   return one.by === other.by && one.digest === other.digest;
 }
 
+/** Returns a value as the request of its first proposer. Paxos has no request ids, so the digest stands in for one. */
+export function toRequest({ by, digest, text }: ReportedPaxosValue) {
+  return { author: by, request: digest, text };
+}
+
 function reportedValueOf(
   detail: Observation['detail'],
   what: 'accepted' | 'chosen',

@@ -1,6 +1,7 @@
 import { getBallotOwner } from '@quorate/protocols/paxos';
 import { listCurrentStates } from '../../cluster/state/narration/current-state.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
+import { isScripted } from '../common/log/author.js';
 import { describeMinority, describeMissingQuorum } from '../common/quorum.js';
 import { eventText } from '../common/text.js';
 import type { Episode, ExplainedSentence, NarratedRun, Progress } from '../protocol-view.js';
@@ -9,6 +10,7 @@ import {
   isSamePaxosValue,
   type PaxosNodeState,
   type ReportedPaxosValue,
+  toRequest,
 } from './ballots.js';
 import { ballotsText } from './text.js';
 
@@ -33,10 +35,10 @@ export function describePaxos(given: NarratedRun, episode: Episode): Progress {
   if (chosen !== undefined) {
     // A majority accepted the value, even if some of those acceptors are down now.
     const votes = Math.max(needed, accepted.filter(({ value }) => isSamePaxosValue(value, chosen)).length);
-    const outcome = eventText.value.chosen(run.name(chosen.by), quoteUserText(chosen.text));
+    const author = isScripted(run, toRequest(chosen)) ? eventText.value.lab : run.name(chosen.by);
     return {
       stage: 'decided',
-      text: outcome,
+      text: eventText.value.chosen(author, quoteUserText(chosen.text)),
       why: explainContest(run, episode, chosen, acceptors) ?? text.chosenWhy(votes, voters.length),
     };
   }
