@@ -44,7 +44,8 @@ export const raftQuiz: typeof text.value = {
   },
   rules: {
     terms: {
-      statement: '더 높은 임기를 보면 그 임기의 팔로워가 됩니다. 더 낮은 임기의 요청은 거절합니다.',
+      statement:
+        '더 높은 임기를 보면 그 임기의 팔로워가 되고, 응답하기 전에 임기를 디스크에 기록합니다. 더 낮은 임기의 요청은 거절합니다.',
       source: 'Raft 논문 5.1절',
     },
     oneVote: {

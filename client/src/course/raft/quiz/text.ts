@@ -44,7 +44,7 @@ export const text = defineText('raftQuiz', {
   rules: {
     terms: {
       statement:
-        'On seeing a higher term, adopt it and become a follower. Reject requests from a lower term.',
+        'On seeing a higher term, adopt it and become a follower. Save the term before you answer. Reject requests from a lower term.',
       source: 'Raft paper, section 5.1',
     },
     oneVote: {

@@ -80,7 +80,7 @@ export const zabQuiz: typeof text.value = {
     },
     synchronization: {
       statement:
-        '에포크를 수락한 정족수의 최신 히스토리로 시작합니다. 팔로워가 뒤처졌으면 DIFF, 히스토리가 갈라졌으면 TRUNC, 필요한 트랜잭션이 이미 압축되었으면 SNAP을 보냅니다.',
+        '에포크를 수락한 정족수의 최신 히스토리로 시작합니다. 마지막으로 동기화한 에포크를 먼저 비교하고, 같으면 마지막 zxid를 비교합니다. 팔로워가 뒤처졌으면 DIFF, 히스토리가 갈라졌으면 TRUNC, 필요한 트랜잭션이 이미 압축되었으면 SNAP을 보냅니다. 팔로워는 그 히스토리와 에포크를 차례로 저장한 뒤에 동기화 완료 ACK를 보냅니다.',
       source: `${paper}, 2단계. DIFF, TRUNC, SNAP은 ZooKeeper 구현의 메시지`,
     },
     proposal: {
@@ -90,7 +90,7 @@ export const zabQuiz: typeof text.value = {
     },
     commit: {
       statement:
-        '정족수와 동기화를 마친 뒤, 정족수가 저장한 제안을 zxid 순서대로 커밋합니다. 정족수에는 리더 자신도 포함됩니다.',
+        '동기화를 마친 노드 중 정족수가 저장한 제안을 zxid 순서대로 커밋합니다. 정족수에는 리더 자신도 포함됩니다.',
       source: `${paper}, 3단계`,
     },
   },

@@ -79,7 +79,7 @@ export const text = defineText('zabQuiz', {
     },
     synchronization: {
       statement:
-        'Start from the most recent history in the quorum that accepted your epoch. Send DIFF to a follower that is behind, TRUNC if it has diverged, and SNAP if it needs transactions that you have compacted.',
+        'Start from the most recent history in the quorum that accepted your epoch: compare the epochs in which the nodes last synchronized, then their last zxids. Send DIFF to a follower that is behind, TRUNC if it has diverged, and SNAP if it needs transactions that you have compacted. A follower saves that history and then the epoch before it acknowledges the synchronization.',
       source: `${paper}, phase 2. DIFF, TRUNC and SNAP are from ZooKeeper’s implementation`,
     },
     proposal: {
@@ -89,7 +89,7 @@ export const text = defineText('zabQuiz', {
     },
     commit: {
       statement:
-        'After synchronizing a quorum, commit proposals in zxid order, each once a quorum has stored it. The leader counts too.',
+        'Commit proposals in zxid order, each once a quorum of synchronized nodes has stored it. The leader counts too.',
       source: `${paper}, phase 3`,
     },
   },
