@@ -20,7 +20,7 @@ testQuizCases(broadcastQuiz.play, {
     firstCopy: 'some',
     secondCopy: 'none',
   },
-  // Algorithms 3.2, 3.9 and 3.12 of Cachin, Guerraoui and Rodrigues.
+  // Algorithms 3.2 and 3.12 of Cachin, Guerraoui and Rodrigues, and the gossip of Kermarrec et al.
   deriveAnswer: (situation) => {
     if ('log' in situation) {
       const committed = situation.log.slice(0, situation.commitIndex);

@@ -67,7 +67,7 @@ function askGossip(facts: GossipSituation): Prompt {
   return {
     message: `${describeArrival(facts)} 지금 누구에게 보낼까요?`,
     state: [
-      `프로토콜: 가십(팬아웃 ${facts.fanOut})`,
+      `프로토콜: 가십(팬아웃 ${facts.fanOut}, 홉 제한 없음)`,
       facts.earlierCopies === 0
         ? '처음 받은 메시지입니다.'
         : `같은 메시지를 이미 ${facts.earlierCopies}차례 받았습니다.`,
@@ -86,7 +86,7 @@ export const broadcastQuiz: typeof text.value = {
     '네트워크에서 받은 메시지를 애플리케이션에 넘기는 것이 전달(deliver)입니다. 받은 메시지를 바로 넘기지 않고 보류할 수도 있습니다.',
     '송신자는 자기가 브로드캐스트하는 메시지에 1, 2, 3 순으로 번호를 붙입니다. 다른 노드의 메시지를 대신 보내는 것이 중계(relay)입니다.',
     'FIFO는 선입선출(first in, first out)입니다. 네트워크에서는 메시지가 지연되거나 순서가 바뀔 수 있습니다.',
-    '이 퀴즈의 원자적 브로드캐스트에서는 리더가 모든 메시지에 번호를 매기고, 과반수가 저장하면 커밋합니다.',
+    '이 퀴즈의 원자적 브로드캐스트에서는 리더가 모든 메시지에 번호를 매기고, 현재 임기의 메시지는 과반수가 저장하면 커밋합니다.',
   ],
   rules: {
     noDuplication: {
@@ -111,8 +111,9 @@ export const broadcastQuiz: typeof text.value = {
     },
     atomicity: { statement: '커밋된 메시지는 송신자가 다운되어도 전달합니다.', source: `${book} 6.1절` },
     gossip: {
-      statement: '가십에서는 메시지를 처음 받았을 때만, 무작위로 고른 노드 몇 개에 중계합니다.',
-      source: `${book} 3.8절`,
+      statement:
+        '홉 제한이 없는 가십에서는 메시지를 처음 받았을 때만, 무작위로 고른 노드 몇 개에 중계합니다.',
+      source: 'Kermarrec, Massoulié, Ganesh (2003)',
     },
   },
   questions: {

@@ -65,7 +65,7 @@ function askGossip(facts: GossipSituation): Prompt {
   return {
     message: `${describeArrival(facts)} To whom do you send it now?`,
     state: [
-      `Protocol: gossip with a fan-out of ${facts.fanOut}.`,
+      `Protocol: gossip with a fan-out of ${facts.fanOut} and no hop limit.`,
       `Earlier copies of this message: ${facts.earlierCopies}.`,
       'You suspect no node.',
     ],
@@ -82,7 +82,7 @@ export const text = defineText('broadcastQuiz', {
     'A node receives a message from the network, and delivers it by passing it to the application. In between, it may hold the message back.',
     'The node that broadcasts a message is its origin, and numbers its messages 1, 2, 3 and so on. To relay is to send another node’s message on.',
     'FIFO means first in, first out. The network itself can delay and reorder messages.',
-    'In this atomic broadcast, a leader numbers all messages, and commits each once a majority has stored it.',
+    'In this atomic broadcast, a leader numbers all messages, and commits each one from its current term once a majority has stored it.',
   ],
   rules: {
     noDuplication: {
@@ -111,8 +111,8 @@ export const text = defineText('broadcastQuiz', {
       source: `${book}, section 6.1`,
     },
     gossip: {
-      statement: 'In gossip, forward only the first copy, to a few random peers.',
-      source: `${book}, section 3.8`,
+      statement: 'In gossip without a hop limit, forward only the first copy, to a few random peers.',
+      source: 'Kermarrec, Massoulié and Ganesh (2003)',
     },
   },
   questions: {

@@ -79,17 +79,17 @@ export const text = defineText('zabQuiz', {
     },
     synchronization: {
       statement:
-        'Start from the most recent history in the quorum that accepted your epoch: compare the epochs in which the nodes last synchronized, then their last zxids. Send DIFF to a follower that is behind, TRUNC if it has diverged, and SNAP if it needs transactions that you have compacted. A follower saves that history and then the epoch before it acknowledges the synchronization.',
-      source: `${paper}, phase 2. DIFF, TRUNC and SNAP are from ZooKeeper’s implementation`,
+        'Start from the most recent history in the quorum that accepted your epoch: compare the epochs in which the nodes last synchronized, then their last zxids. Send DIFF to a follower that is behind, TRUNC if it has diverged, and SNAP if it needs transactions that you have compacted. Every node, including the leader, saves that history and then the epoch before it counts as synchronized.',
+      source: `${paper}, phases 1 and 2. DIFF, TRUNC and SNAP are from ZooKeeper’s implementation`,
     },
     proposal: {
       statement:
-        'Store and then acknowledge proposals in zxid order, and only from the leader of the epoch that you last accepted, once it has synchronized you.',
+        'Store and then acknowledge proposals in zxid order, and only those of the epoch that you last accepted, once its leader has synchronized you.',
       source: `${paper}, phase 3`,
     },
     commit: {
       statement:
-        'Commit proposals in zxid order, each once a quorum of synchronized nodes has stored it. The leader counts too.',
+        'Commit proposals in zxid order, each once a majority of all nodes has stored it. Count only synchronized nodes, including the leader.',
       source: `${paper}, phase 3`,
     },
   },
