@@ -65,6 +65,8 @@ test('a student closes the leader’s tab and the class predicts the result in a
   await right.getByRole('button', { name: /Only / }).last().click();
   await wrong.getByRole('button', { name: /Only / }).first().click();
   await expect(teacher.getByText(`2 of ${students.length} answered`)).toBeVisible();
+  await expect(teacher.getByText('Opinions differ.')).toBeVisible();
+  await expect(teacher.locator('.answer-count')).toHaveCount(0);
   await advanceTo(teacher, 3);
   await expect(teacher.locator('.answer-count')).toHaveText(['1', '0', '1', '0']);
   await expect(right.getByText('Correct.')).toBeVisible();
@@ -97,8 +99,9 @@ test('in election-restriction, a student closes their tab and another answers, w
 
   await student.getByRole('button', { name: /Only / }).first().click();
   await expect(projector.getByText('1 of 1 answered')).toBeVisible();
-  await expect(teacher.locator('.answer-key, .right-answer')).toHaveCount(0);
-  await teacher.getByRole('button', { name: 'Show the answers' }).click();
+  await expect(teacher.getByText('Opinions differ.')).toHaveCount(0);
+  await expect(teacher.locator('.answer-key, .right-answer, .answer-count')).toHaveCount(0);
+  await teacher.getByRole('button', { name: 'Show the votes' }).click();
   await expect(teacher.locator('.answer-key dt').first()).toContainText('The answer: C. Only ');
   await expect(teacher.locator('.lesson-poll .distribution')).toBeInViewport({ ratio: 0.99 });
   await expect(teacher.locator('.right-answer .answer-count')).toHaveText('0');
@@ -205,7 +208,7 @@ test('a volunteer returns to answer, and every page follows Back and the teacher
   await volunteer.goto(volunteerUrl);
   await volunteer.getByRole('button', { name: /Only / }).last().click();
   await expect(projector.getByText('1 of 2 answered')).toBeVisible();
-  await teacher.getByRole('button', { name: 'Show the answers' }).click();
+  await teacher.getByRole('button', { name: 'Show the votes' }).click();
 
   await teacher.keyboard.press('ArrowLeft');
   for (const page of [projector, volunteer]) {

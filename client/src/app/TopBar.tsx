@@ -47,6 +47,8 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
   // A phone has no timeline to show that the picture is not live.
   const isReplayOnPhone = isNarrow && !isShowingNow(stores);
   const isCrowded = hasRunControls || isNarrow;
+  // Students close their tabs in lessons and labs, and need the QR code to return.
+  const offersInvite = isGuided && !isCrowded && isTeacher(room);
   const hasBrand = !(isNarrow && view !== null && isRunActive(cluster));
   const otherPage = connection === null ? <ContentsLink /> : <ActionButton action={openProjector} />;
   return (
@@ -60,6 +62,7 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
       {isTeacher(room) && <RejectedUpdatesBadge />}
       <span class="space" />
       {!isNarrow && connection !== null && <span class="room-code mono">{getRoomInfo(room)?.code}</span>}
+      {offersInvite && <ActionButton action={invite} />}
       {hasRunControls && !isNarrow && <RunSpeed />}
       {hasRunControls ? <PauseButton /> : showsRun && <SpeedLabel />}
       {!isCrowded && otherPage}
@@ -75,7 +78,7 @@ export function TopBar({ activity }: { readonly activity?: ActivityParts }) {
         {(room !== null || !isGuided) && <Slot name="menuItems" />}
         {view === 'lobby' && <Slot name="lobbyMenuItems" />}
         <hr />
-        <ActionButton action={showsRun ? showLobby : invite} />
+        {!offersInvite && <ActionButton action={showsRun ? showLobby : invite} />}
         <ActionButton action={openMembersDialog} />
         {/* A group has no lobby, whose settings lead to the host key. */}
         {getCurrentGroup(room) !== null && <ActionButton action={openNetworkDialog} />}

@@ -52,7 +52,7 @@ export const groupLobby: typeof groupLobbyText.value = {
   groupsOf: (size) => `${size}명씩`,
   seating: '배정 방식',
   dealt: '자동 배정',
-  choice: '학생이 선택',
+  choice: '학생이 휴대폰에서 그룹 선택',
   start: (title) => `시작: ${title}`,
   needsStudents: '학생이 들어오면 시작할 수 있습니다.',
   smallGroups: (min) => `${min}명이 안 되면 빈자리는 예비 노드가 채웁니다.`,

@@ -52,7 +52,7 @@ export const groupLobbyText = defineText('groupLobby', {
   groupsOf: (size: number) => `Groups of ${size}`,
   seating: 'Seating',
   dealt: 'Assign automatically',
-  choice: 'Students choose',
+  choice: 'Students pick a group on their phones',
   start: (title: string) => `Start: ${title}`,
   needsStudents: 'Wait until a student has joined.',
   smallGroups: (min: number) => `With fewer than ${min} people, spare nodes fill the empty places.`,

@@ -19,10 +19,13 @@ import './classroom.css';
 type Props = { readonly lesson: ClassLesson };
 
 /**
- * Shows the current step's question once its poll has been opened. Only the teacher sees the answers so far, among
- * which the choice with the index `marked` is shown as correct.
+ * Shows the current step's question once its poll has been opened. Given the index of the `correctChoice`, it
+ * shows the teacher that choice and the votes so far.
  */
-export function LessonPoll({ lesson, marked }: Props & { readonly marked?: number | undefined }) {
+export function LessonPoll({
+  lesson,
+  correctChoice,
+}: Props & { readonly correctChoice?: number | undefined }) {
   const stores = useStores();
   const { navigation } = stores;
   const text = pollsText.value;
@@ -43,8 +46,8 @@ export function LessonPoll({ lesson, marked }: Props & { readonly marked?: numbe
   ];
   return (
     <div class="lesson-poll">
-      {isTeaching(stores, lesson) && poll.counts !== null && !navigation.isProjector ? (
-        <Distribution poll={{ ...poll, correctChoice: marked ?? poll.correctChoice }} text={getText(scene)} />
+      {correctChoice !== undefined && isTeaching(stores, lesson) && poll.counts !== null ? (
+        <Distribution poll={{ ...poll, correctChoice }} text={getText(scene)} />
       ) : (
         <StepQuestion
           isDense
@@ -60,6 +63,15 @@ export function LessonPoll({ lesson, marked }: Props & { readonly marked?: numbe
   );
 }
 
+/** Share of the votes above which one choice counts as the class's opinion, as in peer instruction (Mazur, 1997). */
+const agreedShare = 0.7;
+
+/** Returns whether a discussion is worthwhile. That does not disclose the answer, or which choice leads. */
+function isDivided({ counts }: PollInfo): boolean {
+  const votes = counts?.last ?? [];
+  return Math.max(0, ...votes) < agreedShare * votes.reduce((sum, count) => sum + count, 0);
+}
+
 /** Shows the number of answers and the state of the discussion, in the teacher's or the projector's footer. */
 export function PollProgress({ lesson: { poll } }: Props) {
   const { navigation } = useStores();
@@ -69,7 +81,12 @@ export function PollProgress({ lesson: { poll } }: Props) {
     <section class="poll-progress">
       <strong>{text.answered(poll.answered, poll.participants)}</strong>
       {poll.phase === 'discuss' && <span>{text.convince}</span>}
-      {poll.phase === 'open' && !navigation.isProjector && <ActionButton action={startDiscussion} />}
+      {poll.phase === 'open' && !navigation.isProjector && (
+        <>
+          {isDivided(poll) && <span>{text.divided}</span>}
+          <ActionButton action={startDiscussion} />
+        </>
+      )}
       {poll.phase === 'closed' && !navigation.isProjector && <ActionButton action={askAgain} />}
     </section>
   );

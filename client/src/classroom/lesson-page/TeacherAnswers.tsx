@@ -3,15 +3,14 @@ import type { Scene } from '../../activities/lesson/lesson.js';
 import { AnswerKey } from '../../activities/lesson/views/AnswerKey.js';
 import { useStepText } from '../../activities/lesson/views/StepView.js';
 import { Button } from '../../ui/Button.js';
-import { SheetLink } from '../groups/SheetLink.js';
 import type { ClassLesson } from '../lesson/class-lesson.js';
 import { classroomText } from '../lesson/text.js';
 import { LessonPoll } from './LessonPoll.js';
 import './classroom.css';
 
 /**
- * Shows a teacher a step's poll. It adds the answers only on request, because the screen may be mirrored. Give it
- * a new `key` at every step, so that the next question's answers are hidden again.
+ * Shows a teacher a step's poll. It adds the votes and the answer only on request, because the screen may be
+ * mirrored. Give it a new `key` at every step, so that they are hidden again at the next question.
  */
 export function TeacherAnswers({ lesson, scene }: { readonly lesson: ClassLesson; readonly scene: Scene }) {
   const text = classroomText.value;
@@ -27,16 +26,13 @@ export function TeacherAnswers({ lesson, scene }: { readonly lesson: ClassLesson
   if (choices === undefined || answer === undefined) return null;
   return (
     <section class="teacher-answers" ref={section}>
-      <LessonPoll lesson={lesson} marked={isShown ? Object.keys(choices).indexOf(answer) : undefined} />
+      <LessonPoll
+        lesson={lesson}
+        correctChoice={isShown ? Object.keys(choices).indexOf(answer) : undefined}
+      />
       <div aria-live="off">
         <Button onClick={() => setIsShown(!isShown)}>{isShown ? text.hideAnswers : text.showAnswers}</Button>
-        {isShown ? (
-          <AnswerKey choices={choices} answer={answer} />
-        ) : (
-          <p class="muted">
-            {text.privateAnswers} <SheetLink id={entry.id} />
-          </p>
-        )}
+        {isShown && <AnswerKey choices={choices} answer={answer} />}
       </div>
     </section>
   );

@@ -15,6 +15,7 @@ export const polls: typeof pollsText.value = {
   canChange: '설문이 끝날 때까지 답을 바꿀 수 있습니다. 틀려도 감점되지 않습니다.',
   discussNow: '옆 사람을 설득해 보세요. 답은 아직 바꿀 수 있습니다.',
   convince: '옆 사람을 설득해 보세요.',
+  divided: '의견이 갈립니다.',
   discuss: '토론하기',
   discussTitle: '첫 응답을 기록해 둡니다. 학생들은 토론하면서 답을 바꿀 수 있습니다.',
   close: '마감하고 공개',

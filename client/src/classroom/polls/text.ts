@@ -16,6 +16,7 @@ export const pollsText = defineText('polls', {
   canChange: 'You can change your answer until the poll closes. It is not graded.',
   discussNow: 'Convince your neighbour. You can still change your answer.',
   convince: 'Convince your neighbour.',
+  divided: 'Opinions differ.',
   discuss: 'Discuss',
   discussTitle: 'Records the first answers, then lets students change theirs.',
   close: 'Close and reveal',

@@ -105,8 +105,10 @@ function chooseScrollTop(isPlaying: boolean, isUnread: boolean): number {
     return Math.max(aboveControl, bottom - innerHeight);
   }
   const end = document.querySelector('.takeaway:not([open])') === null ? '.lesson-step' : '.experiment';
-  const toControl = Math.min(measure(end, 'bottom') - innerHeight, aboveControl);
   const isAnswered = document.querySelector('.step-question:enabled [aria-pressed="true"]') !== null;
+  // Until the reader has answered, the text above a question matters more than the poll's status below it.
+  const questionBottom = isAnswered ? 0 : measure('.step-question:enabled', 'bottom');
+  const toControl = Math.min((questionBottom || measure(end, 'bottom')) - innerHeight, aboveControl);
   return Math.max(start, toControl, isAnswered ? measure('.lesson-buttons', 'bottom') - innerHeight : 0);
 }
 

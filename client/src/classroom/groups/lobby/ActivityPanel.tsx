@@ -3,8 +3,6 @@ import type { GroupActivity, GroupWork } from '../../../api/types.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
 import { actionText } from '../../../workbench/actions/action.text.js';
 import { Slot } from '../../../workbench/feature.js';
-import { useStores } from '../../../workbench/stores/index.js';
-import { requireRoom } from '../../../workbench/stores/room.js';
 import { listUnits } from '../../curriculum.js';
 import { SettingsButton } from '../../lobby/StartPanel.js';
 import { leaveSetup, startActivity } from '../actions.js';
@@ -17,11 +15,9 @@ import './group-lobby.css';
 import { signal } from '@preact/signals';
 import { chooseProtocol, getChosenOptions } from '../../../workbench/setup/run-choices.js';
 
-const groupSizes = [3, 4, 5, 6];
-
 type Props = { readonly work: GroupWork };
 
-/** The panel in which the host chooses the groups' activity and seating, and starts them. */
+/** The panel in which the host chooses the groups' activity, and starts them. */
 export function ActivityPanel({ work }: Props) {
   const text = groupLobbyText.value;
   const chosen = getChosenActivity(work.size);
@@ -43,7 +39,6 @@ export function ActivityPanel({ work }: Props) {
       )}
       <LabHint activity={chosen} />
       {chosen.kind === 'protocol' && <Slot name="startOptions" />}
-      {!work.includesHost && <SeatingOptions work={work} />}
       <ActionButton action={startActivity(work, chosen)} />
       {hasSmallGroup && <p class="hint">{text.smallGroups(minMembers)}</p>}
       {work.assignment === null ? (
@@ -108,43 +103,6 @@ function OtherActivitySelect() {
         </optgroup>
       ))}
     </select>
-  );
-}
-
-function SeatingOptions({ work }: Props) {
-  const { room, commands } = useStores();
-  const text = groupLobbyText.value;
-  const split = (size: number, seating: GroupWork['seating']): void =>
-    commands.act(() => requireRoom(room).api.groups.split(size, { seating }));
-  return (
-    <div class="buttons">
-      {/* A new size would discard the tables that the students have chosen. */}
-      {work.seating === 'dealt' && (
-        <select
-          class="button dropdown"
-          aria-label={text.size}
-          value={work.size}
-          onChange={({ currentTarget }) => split(Number(currentTarget.value), work.seating)}
-        >
-          {[...new Set([...groupSizes, work.size])].map((size) => (
-            <option key={size} value={size}>
-              {text.groupsOf(size)}
-            </option>
-          ))}
-        </select>
-      )}
-      <select
-        class="button dropdown"
-        aria-label={text.seating}
-        value={work.seating}
-        onChange={({ currentTarget }) =>
-          split(work.size, currentTarget.value === 'choice' ? 'choice' : 'dealt')
-        }
-      >
-        <option value="dealt">{text.dealt}</option>
-        <option value="choice">{text.choice}</option>
-      </select>
-    </div>
   );
 }
 

@@ -14,6 +14,8 @@ import { groupLobbyText } from '../text.js';
 import '../../../ui/styles/select.css';
 import './group-lobby.css';
 
+const groupSizes = [2, 3, 4, 5, 6];
+
 type Props = { readonly work: GroupWork };
 
 /** Lists the groups for the host. Selecting a student opens a menu that moves, renames or removes them. */
@@ -26,6 +28,7 @@ export function SeatingPanel({ work }: Props) {
   return (
     <section class="panel seating" aria-label={text.groups}>
       <h2>{text.counts(studentCount, work.groups.length)}</h2>
+      {!work.includesHost && <SeatingOptions work={work} />}
       <UnreachableNotice />
       <ul class="seating-groups">
         {work.groups.map(({ number, members }) => (
@@ -44,6 +47,43 @@ export function SeatingPanel({ work }: Props) {
       </footer>
       <Slot name="belowParticipants" />
     </section>
+  );
+}
+
+function SeatingOptions({ work }: Props) {
+  const { room, commands } = useStores();
+  const text = groupLobbyText.value;
+  const split = (size: number, seating: GroupWork['seating']): void =>
+    commands.act(() => requireRoom(room).api.groups.split(size, { seating }));
+  return (
+    <div class="buttons">
+      <select
+        class="button dropdown"
+        aria-label={text.seating}
+        value={work.seating}
+        onChange={({ currentTarget }) =>
+          split(work.size, currentTarget.value === 'choice' ? 'choice' : 'dealt')
+        }
+      >
+        <option value="dealt">{text.dealt}</option>
+        <option value="choice">{text.choice}</option>
+      </select>
+      {/* A new size would discard the tables that the students have chosen. */}
+      {work.seating === 'dealt' && (
+        <select
+          class="button dropdown"
+          aria-label={text.size}
+          value={work.size}
+          onChange={({ currentTarget }) => split(Number(currentTarget.value), work.seating)}
+        >
+          {[...new Set([...groupSizes, work.size])].map((size) => (
+            <option key={size} value={size}>
+              {text.groupsOf(size)}
+            </option>
+          ))}
+        </select>
+      )}
+    </div>
   );
 }
 
