@@ -89,8 +89,6 @@ export const raftFigure: typeof raftFigureText.value = {
 export const zabFigure: typeof zabFigureText.value = {
   epoch: (epoch) => `에포크 ${epoch}`,
   accepted: (epoch) => `에포크 ${epoch} 수락`,
-  elected: '선출됨',
-  isolated: '고립됨',
 };
 
 export const pbftFigure: typeof pbftFigureText.value = {

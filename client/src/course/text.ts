@@ -76,8 +76,6 @@ export const raftFigureText = defineText('raftFigure', {
 export const zabFigureText = defineText('zabFigure', {
   epoch: (epoch: number) => `epoch ${epoch}`,
   accepted: (epoch: number) => `accepted epoch ${epoch}`,
-  elected: 'elected',
-  isolated: 'partitioned',
 });
 
 export const pbftFigureText = defineText('pbftFigure', {

@@ -3,7 +3,7 @@ import type { Figure, Panel } from '../../figure/figure.js';
 import type { Actor } from '../../figure/parts/actor.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
 import { countTowardsQuorum, type Detail, disk } from '../../figure/parts/details.js';
-import { type LogCell, logs } from '../../figure/parts/logs.js';
+import { type LogCell, type LogRow, logs } from '../../figure/parts/logs.js';
 import { type Row, type Sequence, sequence } from '../../figure/parts/sequence.js';
 import { getClientId, keepFirst, type TracedMessage } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
@@ -149,7 +149,19 @@ export function countAcks(run: TracedRun, acks: readonly Arrow[]): Detail {
   );
 }
 
-/** Returns the nodes' histories, with a column for each zxid. A truncated transaction is struck out. */
+/** Returns a node's history, with a cell for each of the transactions. A truncated one has a strikethrough. */
+export function describeHistory(run: TracedRun, node: NodeId, transactions: readonly Transaction[]): LogRow {
+  const state = run.observe(node);
+  const getCell = (transaction: Transaction): LogCell => {
+    const { index, command } = transaction;
+    if (hasTransaction(state, transaction))
+      return { text: command, tone: findValueTone(command), isCommitted: index <= (state?.commitIndex ?? 0) };
+    return hasTruncated(run, node, transaction) ? { overwritten: command, isMarked: true } : {};
+  };
+  return { ...run.node(node), cells: transactions.map(getCell) };
+}
+
+/** Returns the nodes' histories, with a column for each zxid. */
 export function drawHistories(
   run: TracedRun,
   nodes: readonly NodeId[],
@@ -157,20 +169,11 @@ export function drawHistories(
   { hasLegend = false } = {},
 ): Panel {
   const transactions = listTransactions(run).slice(0, columnCount);
-  const getCell = (node: NodeId, transaction: Transaction): LogCell => {
-    const [state, { index, command }] = [run.observe(node), transaction];
-    if (hasTransaction(state, transaction))
-      return { text: command, tone: findValueTone(command), isCommitted: index <= (state?.commitIndex ?? 0) };
-    return hasTruncated(run, node, transaction) ? { overwritten: command, isMarked: true } : {};
-  };
   return logs({
     heading: 'zxid',
     ...(!hasLegend && { legend: null }),
     columns: Array.from({ length: columnCount }, (_, i) => transactions[i]?.zxid ?? ''),
-    rows: nodes.map((node) => ({
-      ...run.node(node),
-      cells: transactions.map((each) => getCell(node, each)),
-    })),
+    rows: nodes.map((node) => describeHistory(run, node, transactions)),
   });
 }
 

@@ -1,16 +1,23 @@
 import type { NodeId } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
-import { disk } from '../../../figure/parts/details.js';
+import type { Actor } from '../../../figure/parts/actor.js';
+import type { Arrow } from '../../../figure/parts/arrow.js';
+import { type Detail, disk } from '../../../figure/parts/details.js';
+import type { LocalEvent } from '../../../figure/parts/lanes.js';
+import { network } from '../../../figure/parts/network.js';
 import type { Row, Sequence } from '../../../figure/parts/sequence.js';
+import type { TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
+import { getValueTone } from '../../../figure/value-tone.js';
 import { zabFigureText } from '../../text.js';
 import {
   countAcks,
   describeClientExchange,
   describeMessages,
-  describeWrites,
+  describeNode,
   drawExchange,
   drawHistories,
+  hasStored,
   labelMessages,
   listNodes,
   listTransactions,
@@ -18,84 +25,152 @@ import {
 } from '../figure-parts.js';
 import { text } from './text.js';
 
-/** Draws the old leader's proposal, and any discovery that has overtaken it. */
-export function drawProposal(run: TracedRun): Figure {
+export function drawDelay(run: TracedRun): Figure {
+  const [, late] = listTransactions(run);
+  const request = late === undefined ? [] : describeClientExchange(run, getRoles(run).former, late).request;
+  return drawNodes(run, [...request, ...describeProposals(run)]);
+}
+
+export function drawElection(run: TracedRun): Figure {
+  const { elected, follower } = getRoles(run);
+  const votes = run.messages('Notification').filter(({ from, to }) => from === follower && to === elected);
+  const label = text.value.figure.vote(run.nameOf(elected));
+  return drawNodes(
+    run,
+    labelMessages(isProspectiveLeader(run, elected) ? votes.slice(-1) : [], () => label),
+  );
+}
+
+export function drawNewEpoch(run: TracedRun): Figure {
+  const labels = text.value.figure;
+  const arrows = [
+    ...labelMessages(listReceived(run, 'FollowerInfo'), ({ epoch }) => `${labels.lastEpoch(epoch)}\nCEPOCH`),
+    ...labelMessages(listNewEpochs(run), ({ epoch }) => `${labels.newEpoch(epoch)}\nNEWEPOCH`),
+  ];
+  return drawNodes(run, arrows);
+}
+
+/** Draws the follower's report of its history, and the prospective leader's choice. */
+export function drawReport(run: TracedRun): Figure {
+  const { elected } = getRoles(run);
+  const labels = text.value.figure;
+  const reports = listReceived(run, 'AckEpoch');
+  const isCompared = reports.some(({ fate }) => fate === 'delivered');
+  return drawNodes(
+    run,
+    labelMessages(reports, () => `${labels.emptyHistory}\nACK-E`),
+    (node) => [
+      describeEpoch(run, node),
+      node === elected && isCompared && { text: labels.adopted, tone: 'plain', isBold: true },
+    ],
+  );
+}
+
+/** Omits the epochs, because the learner must work out that they decide. */
+export function drawQuestion(run: TracedRun): Figure {
+  const { former } = getRoles(run);
+  const [, late] = listTransactions(run);
+  const question = late && {
+    text: text.value.figure.stores(late.command),
+    tone: 'plain' as const,
+    isBold: true,
+  };
+  return drawNodes(run, describeProposals(run).map(showAsReady), (node) => [node !== former && question]);
+}
+
+export function drawRejection(run: TracedRun): Figure {
+  const { former } = getRoles(run);
+  const [, late] = listTransactions(run);
+  const outcomes = describeOutcomes(run);
+  const count = late && outcomes.length > 0 && countAcks(run, describeMessages(run, 'Ack', late));
+  return drawNodes(run, describeProposals(run).map(showAsReady), (node) => [
+    describeEpoch(run, node),
+    node === former ? count : outcomes.find(({ at }) => at === node),
+  ]);
+}
+
+/** Draws the old leader's proposal, the discovery that has overtaken it, and the consequences. */
+export function drawTrial(run: TracedRun): Figure {
   const [{ former, elected, follower }, [, late]] = [getRoles(run), listTransactions(run)];
   if (late === undefined) return drawRows(run, []);
   const { request, reply } = describeClientExchange(run, former, late);
-  const [proposals, acks] = [describeMessages(run, 'Propose', late), describeMessages(run, 'Ack', late)];
-  const outcomes = proposals.flatMap(({ to, fate }): Row => {
-    const state = run.observe(to);
-    const writes = describeWrites(run, [late], [to]);
-    if (fate !== 'delivered' || state === undefined) return [];
-    if (writes.length > 0 || state.lastIndex >= late.index) return markAsFault(writes);
-    // Switching the rule off affects only followers.
-    if (to === elected && describeWrites(run, [late], [follower]).length > 0)
-      return [{ at: to, text: text.value.figure.notFollower }];
-    return [{ at: to, text: text.value.figure.rejected(late.epoch, state.epoch), isBold: true }];
-  });
-  const newEpoch = describeNewEpoch(run);
-  const isOvertaken = newEpoch.length > 0;
-  const label = `PROPOSAL ${late.zxid} ${late.command}`;
-  const isArrived = outcomes.length > 0;
+  const [acks, outcomes] = [describeMessages(run, 'Ack', late), describeOutcomes(run)];
   const truncations = run.messages('Trunc').filter(({ from, to }) => from === elected && to === follower);
   return drawRows(run, [
     request,
-    isOvertaken
-      ? [
-          {
-            at: former,
-            text: text.value.figure.delayed,
-            tone: proposals[0]?.tone ?? 'muted',
-            paint: 'dashed',
-          },
-          ...newEpoch,
-        ]
-      : [],
+    [
+      { at: former, text: text.value.figure.delayed, tone: getValueTone(late.command), paint: 'dashed' },
+      ...labelMessages(listNewEpochs(run), ({ epoch }) => `NEWEPOCH ${epoch}`),
+    ],
     describePromises(run),
-    {
-      rows: [proposals.map((arrow) => ({ ...(isOvertaken ? showAsReady(arrow) : arrow), label })), outcomes],
-    },
+    { rows: [describeProposals(run).map(showAsReady), outcomes] },
     acks,
-    isArrived ? [{ ...countAcks(run, acks), at: former }] : [],
+    outcomes.length > 0 ? [{ ...countAcks(run, acks), at: former }] : [],
     markAsFault(reply),
     markAsFault(labelMessages(truncations, () => text.value.figure.truncate(late.command))),
   ]);
 }
 
-/** Draws discovery, from the election to the comparison of the two histories. */
-export function drawDiscovery(run: TracedRun): Figure {
+/** Draws the old leader and its client on the left, and the other two nodes on the right. */
+function drawNodes(
+  run: TracedRun,
+  arrows: readonly Arrow[],
+  getDetails = (node: NodeId): NonNullable<Actor['details']> => [describeEpoch(run, node)],
+): Figure {
   const { former, elected, follower } = getRoles(run);
-  const labels = { ...zabFigureText.value, ...text.value.figure };
-  const listReceived = (kind: string) =>
-    run.messages(kind).filter(({ to, fate }) => to === elected && fate !== 'held');
-  const reports = listReceived('AckEpoch');
-  const report = reports.find(({ fate }) => fate === 'delivered')?.summary;
-  const own = run.history(elected).find(({ role }) => role === 'prospective-leader')?.detail;
-  const [reporter, leader] = [run.nameOf(follower), run.nameOf(elected)];
-  const comparisons =
-    own && report
-      ? [
-          labels.synchronizedEpochs(`${report['currentEpoch']}`, `${own['currentEpoch']}`),
-          labels.lastZxids(`${reporter} ${report['last']}`, `${leader} ${own['lastZxid']}`),
-          labels.adopted(leader),
-        ]
-      : [];
-  return drawRows(run, [
-    [
-      ...(run.isCut(former, elected) ? [{ at: former, text: labels.isolated, tone: 'fault' as const }] : []),
-      ...(own === undefined ? [] : [{ at: elected, text: labels.elected }]),
-    ],
-    labelMessages(listReceived('FollowerInfo'), ({ epoch }) => `CEPOCH ${epoch}`),
-    describeNewEpoch(run),
-    describePromises(run),
-    {
-      rows: [
-        labelMessages(reports, ({ summary }) => `ACK-E zxid ${summary['last']}`),
-        ...comparisons.map((comparison) => [{ at: elected, text: comparison }]),
-      ],
-    },
-  ]);
+  const describe = (node: NodeId): Actor => ({
+    ...describeNode(run, node),
+    details: [isProspectiveLeader(run, node) && text.value.figure.prospectiveLeader, ...getDetails(node)],
+  });
+  const actors = [
+    { ...describe(former), x: 0, y: 0, card: { width: 124, rowCount: 2 } },
+    { ...run.client(''), x: 0.16, y: 0.9 },
+    { ...describe(elected), x: 0.72, y: 0, card: { width: 146, rowCount: 3 } },
+    { ...describe(follower), x: 0.72, y: 1, card: { width: 146, rowCount: 2 } },
+  ];
+  return [
+    network({
+      actors,
+      arrows,
+      partitionAt: run.isCut(former, elected) ? 0.38 : undefined,
+      minSize: { width: 360, height: 260 },
+    }),
+    drawHistories(run, [former, follower, elected], 2),
+  ];
+}
+
+function isProspectiveLeader(run: TracedRun, node: NodeId): boolean {
+  return run.observe(node)?.role === 'prospective-leader';
+}
+
+/** Returns the last epoch that a node has accepted, with a disk if it is the new one. */
+function describeEpoch(run: TracedRun, node: NodeId): Detail | undefined {
+  const epoch = run.observe(node)?.epoch;
+  if (epoch === undefined) return undefined;
+  const label = zabFigureText.value.epoch(epoch);
+  return describePromises(run).some(({ at }) => at === node) ? disk(label) : { text: label };
+}
+
+function describeProposals(run: TracedRun): readonly Arrow[] {
+  const [, late] = listTransactions(run);
+  return late === undefined ? [] : describeMessages(run, 'Propose', late);
+}
+
+/** Returns what each node has done with the delayed proposal, once it has arrived. */
+function describeOutcomes(run: TracedRun): readonly LocalEvent[] {
+  const [{ elected, follower }, [, late]] = [getRoles(run), listTransactions(run)];
+  return describeProposals(run).flatMap(({ to, fate }): readonly LocalEvent[] => {
+    const state = run.observe(to);
+    if (late === undefined || fate !== 'delivered' || state === undefined) return [];
+    if (hasStored(run, to, late)) return [{ ...disk(late.command, 'fault'), at: to }];
+    if (state.lastIndex >= late.index) return [];
+    // Switching the rule off affects only followers.
+    if (to === elected && hasStored(run, follower, late))
+      return [{ at: to, text: text.value.figure.notFollower }];
+    return [
+      { at: to, text: text.value.figure.rejected(late.epoch, state.epoch), tone: 'plain', isBold: true },
+    ];
+  });
 }
 
 function getRoles(run: TracedRun): Record<'former' | 'elected' | 'follower', NodeId> {
@@ -103,13 +178,17 @@ function getRoles(run: TracedRun): Record<'former' | 'elected' | 'follower', Nod
   return { former, elected, follower };
 }
 
-function describeNewEpoch(run: TracedRun): Row {
+function listReceived(run: TracedRun, kind: string): readonly TracedMessage[] {
   const { elected } = getRoles(run);
-  const messages = run.messages('LeaderInfo').filter(({ from }) => from === elected);
-  return labelMessages(messages, ({ epoch }) => `NEWEPOCH ${epoch}`);
+  return run.messages(kind).filter(({ to, fate }) => to === elected && fate !== 'held');
 }
 
-function describePromises(run: TracedRun): Row {
+function listNewEpochs(run: TracedRun): readonly TracedMessage[] {
+  const { elected } = getRoles(run);
+  return run.messages('LeaderInfo').filter(({ from }) => from === elected);
+}
+
+function describePromises(run: TracedRun): readonly LocalEvent[] {
   const { elected } = getRoles(run);
   return run.notes('epoch-promised').flatMap(({ node, data }) => {
     const epoch = Number(data['term']);

@@ -7,16 +7,19 @@ import { zabDiscovery } from './lesson.js';
 testLesson('nodes that have accepted a new epoch reject older ones', zabDiscovery, (at) => {
   const { former, elected, follower } = at('predict').facts;
   const nodes = [former, elected, follower];
-  expect(nodes.map((node) => at('newEpoch').observe(node)?.epoch)).toEqual([1, 2, 2]);
-  expect(at('report').labels).toEqual(
-    expect.arrayContaining([
-      'CEPOCH 1',
-      'ACK-E zxid (0, 0)',
-      'last synchronized epoch: 1 vs 1',
-      expect.stringMatching(/^tied, so last zxid: .+ \(0, 0\) vs .+ \(1, 1\)$/),
-    ]),
+  const getEpochs = (step: 'elected' | 'newEpoch') => nodes.map((node) => at(step).observe(node)?.epoch);
+  expect(getEpochs('elected')).toEqual([1, 1, 1]);
+  expect(at('elected').observe(elected)?.role).toBe('prospective-leader');
+  expect(getEpochs('newEpoch')).toEqual([1, 2, 2]);
+  expect(at('newEpoch').labels).toEqual(expect.arrayContaining(['last epoch 1', 'new epoch 2', 'epoch 2']));
+
+  const report = at('report').events.findLast(
+    (event) => event.type === 'delivered' && event.info.kind === 'AckEpoch',
   );
-  expect(at('report').labels).toContain('accepted epoch 2');
+  expect(report).toMatchObject({ from: follower, info: { summary: { currentEpoch: 1, last: '(0, 0)' } } });
+  expect(at('newEpoch').observe(elected)?.detail).toMatchObject({ currentEpoch: 1, lastZxid: '(1, 1)' });
+  expect(at('report').labels).toEqual(expect.arrayContaining(['my history is empty', 'keeps own history']));
+  expect(at('predict').labels.join()).not.toContain('epoch');
 
   const countReceivers = (step: 'predict' | 'rejected') =>
     at(step).events.filter(
@@ -25,7 +28,7 @@ testLesson('nodes that have accepted a new epoch reject older ones', zabDiscover
     ).length;
   expect([countReceivers('predict'), countReceivers('rejected')]).toEqual([0, 2]);
   expect(at('rejected').labels).toEqual(
-    expect.arrayContaining(['NEWEPOCH 2', 'PROPOSAL (1, 2) tea', '1 < 2: reject', '1 ACK, needs 2']),
+    expect.arrayContaining(['epoch 2', 'PROPOSAL tea', '1 < 2: reject', '1/2 ACKs']),
   );
 
   const { observe } = at('rejected');

@@ -15,7 +15,15 @@ import {
   untilPhase,
 } from '../set-up.js';
 import prose from './en.md';
-import { drawDiscovery, drawProposal } from './figures.js';
+import {
+  drawDelay,
+  drawElection,
+  drawNewEpoch,
+  drawQuestion,
+  drawRejection,
+  drawReport,
+  drawTrial,
+} from './figures.js';
 import { text } from './text.js';
 
 /** The experiment's timeouts. A follower abandons a leader that is silent for `syncLimit` ticks. */
@@ -33,23 +41,25 @@ export const zabDiscovery = defineLesson({
     load: () => import('../../../../../shared/protocols/src/zab/follower.ts?raw'),
   },
   steps: {
-    delayed: { figure: drawProposal },
-    newEpoch: { figure: drawDiscovery },
-    report: { figure: drawDiscovery },
-    predict: { figure: drawProposal, answer: 'neither' },
-    rejected: { figure: drawProposal },
+    delayed: { figure: drawDelay },
+    elected: { figure: drawElection },
+    newEpoch: { figure: drawNewEpoch },
+    report: { figure: drawReport },
+    predict: { figure: drawQuestion, answer: 'neither' },
+    rejected: { figure: drawRejection },
     explore: {},
   },
   facts: {
-    delayed: { former: String, follower: String, oldEpoch: Number, tea: String },
+    delayed: { former: String, tea: String },
+    elected: { former: String, elected: String },
     newEpoch: { elected: String, follower: String, epoch: Number },
-    report: { elected: String, follower: String, oldEpoch: Number, epoch: Number },
+    report: { elected: String, follower: String, pizza: String },
     predict: { former: String, elected: String, follower: String, tea: String },
     rejected: { former: String, elected: String, oldEpoch: Number, epoch: Number, tea: String },
     explore: { tea: String },
   },
   async *play(stage) {
-    const { tea } = exampleValues.value;
+    const { pizza, tea } = exampleValues.value;
     const [former, elected, follower] = await startZab(stage, 3);
     const backlog = [];
     for (const kind of ['Propose', 'Commit'])
@@ -57,20 +67,26 @@ export const zabDiscovery = defineLesson({
     const { proposals, index } = await delayProposal(stage, former, [elected]);
     const others = [elected, follower];
     const oldEpoch = getEpoch(stage, former);
-    yield { step: 'delayed', facts: { former, follower, oldEpoch, tea } };
+    yield { step: 'delayed', facts: { former, tea } };
 
+    const lastEpoch = await stage.hold({ event: 'send', kind: 'FollowerInfo' });
     const report = await stage.hold({ event: 'send', kind: 'AckEpoch' });
     await stage.setFaults(createLinkCutFaults([former], others));
+    await stage.resume();
+    await untilPhase(stage, others, 'discovery');
+    yield { step: 'elected', facts: { former, elected } };
+
+    await stage.setSpeed(closeUpSpeed);
+    await lastEpoch.release();
     await stage.resume();
     await stage.untilEach(others, (node) => report.hasMatched() && getEpoch(stage, node) > oldEpoch);
     const epoch = getEpoch(stage, elected);
     yield { step: 'newEpoch', facts: { elected, follower, epoch } };
 
-    await stage.setSpeed(closeUpSpeed);
     await report.release();
     await stage.resume();
     await untilPhase(stage, [elected], 'synchronization');
-    yield { step: 'report', facts: { elected, follower, oldEpoch, epoch } };
+    yield { step: 'report', facts: { elected, follower, pizza } };
 
     await stage.setFaults([]);
     yield { step: 'predict', facts: { former, elected, follower, tea } };
@@ -85,7 +101,7 @@ export const zabDiscovery = defineLesson({
     control: 'rule',
     values: ruleValues,
     nodeCount: 3,
-    figure: drawProposal,
+    figure: drawTrial,
     async *run(stage, rule) {
       const unsafeDisabledRules = rule === 'off' ? ['reject-older-epochs'] : [];
       const [former, elected, follower] = await startZab(stage, 3, { ...shortTimeouts, unsafeDisabledRules });

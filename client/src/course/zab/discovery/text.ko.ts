@@ -4,12 +4,16 @@ import type { text } from './text.js';
 export const zabDiscoveryLesson: typeof text.value = {
   figure: {
     rejected: (epoch, accepted) => `${epoch} < ${accepted}: 거절`,
-    adopted: (name) => `더 최신인 ${name}의 히스토리 채택`,
+    adopted: '자기 히스토리 채택',
     delayed: 'PROPOSAL 지연',
     truncate: (command) => `${command} 삭제 지시`,
     notFollower: '팔로워 아님',
-    synchronizedEpochs: (reported, own) => `마지막으로 동기화한 에포크: ${reported} 대 ${own}`,
-    lastZxids: (reported, own) => `같으므로 마지막 zxid: ${reported} 대 ${own}`,
+    prospectiveLeader: '예비 리더',
+    vote: (name) => `${name}에게 투표`,
+    lastEpoch: (epoch) => `이전 에포크 ${epoch}`,
+    newEpoch: (epoch) => `새 에포크 ${epoch}`,
+    emptyHistory: '히스토리 비어 있음',
+    stores: (command) => `${command} 저장할까?`,
   },
   experiment: () => ({
     label: '지난 에포크 거절',

@@ -3,12 +3,16 @@ import { defineText } from '../../../ui/text/language.js';
 export const text = defineText('zabDiscoveryLesson', {
   figure: {
     rejected: (epoch: number, accepted: number) => `${epoch} < ${accepted}: reject`,
-    adopted: (name: string) => `${name}’s later history is used`,
+    adopted: 'keeps own history',
     delayed: 'PROPOSAL delayed',
     truncate: (command: string) => `delete ${command}`,
     notFollower: 'not a follower',
-    synchronizedEpochs: (reported: string, own: string) => `last synchronized epoch: ${reported} vs ${own}`,
-    lastZxids: (reported: string, own: string) => `tied, so last zxid: ${reported} vs ${own}`,
+    prospectiveLeader: 'prospective leader',
+    vote: (name: string) => `vote for ${name}`,
+    lastEpoch: (epoch: number) => `last epoch ${epoch}`,
+    newEpoch: (epoch: number) => `new epoch ${epoch}`,
+    emptyHistory: 'my history is empty',
+    stores: (command: string) => `stores ${command}?`,
   },
   experiment: () => ({
     label: 'Reject older epochs',

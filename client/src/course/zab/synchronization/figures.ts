@@ -1,15 +1,15 @@
 import type { NodeId } from '@quorate/protocols/core';
-import type { Figure } from '../../../figure/figure.js';
+import type { Figure, Panel } from '../../../figure/figure.js';
 import { disk } from '../../../figure/parts/details.js';
 import { logs } from '../../../figure/parts/logs.js';
 import type { Row, Sequence } from '../../../figure/parts/sequence.js';
 import type { TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findValueTone } from '../../../figure/value-tone.js';
-import { zabFigureText } from '../../text.js';
 import {
   countAcks,
   describeClientExchange,
+  describeHistory,
   describeMessages,
   describeWrites,
   drawExchange,
@@ -59,69 +59,43 @@ export function drawNewLeader(run: TracedRun): Figure {
 }
 
 export function drawRejoin(run: TracedRun): Figure {
+  return drawRows(run, describeRejoin(run));
+}
+
+/** Draws the former leader's return with only its own history, because the other histories show the answer. */
+export function drawQuestion(run: TracedRun): Figure {
+  const lanes = getLanes(run);
+  const [former, leader] = lanes;
+  const transactions = listTransactions(run).slice(0, 3);
+  const [, older, newer] = transactions;
+  const describeProposal = (at: NodeId, transaction: Transaction | undefined): Row => {
+    if (transaction === undefined) return [];
+    const { zxid, command } = transaction;
+    return [{ at, text: text.value.figure.proposed(`${zxid} ${command}`), tone: findValueTone(command) }];
+  };
+  const history = logs({
+    heading: 'zxid',
+    columns: transactions.map(({ zxid }) => zxid),
+    rows: [
+      describeHistory(run, former, transactions),
+      {
+        name: text.value.figure.afterwards,
+        cells: transactions.map(() => ({ text: '?', tone: 'muted', isUnknown: true })),
+      },
+    ],
+    legend: null,
+  });
+  const rows = [describeProposal(former, older), describeProposal(leader, newer), ...describeRejoin(run)];
+  return drawExchange(run, lanes, rows, { ...history, minSize: drawAllHistories(run).minSize });
+}
+
+function describeRejoin(run: TracedRun): Sequence['rows'] {
   const [former, leader] = getLanes(run);
-  return drawRows(run, [
+  return [
     run.isUp(former) ? [{ at: former, text: text.value.figure.restarted }] : [],
     labelMessages(listSent(run, leader, former, 'LeaderInfo'), ({ epoch }) => `NEWEPOCH ${epoch}`),
     ...describeRepair(run, leader, former),
-  ]);
-}
-
-/** Draws the return of a follower that has missed a transaction which the leader has since compacted. */
-export function drawSnapshot(run: TracedRun): Figure {
-  const nodes = getLanes(run);
-  const [, leader, behind] = nodes;
-  const labels = text.value.figure;
-  const [first, , ...later] = listTransactions(run);
-  const [kept, missed] = [[first, ...later], later[1]];
-  const hasSnapshot = (node: NodeId): boolean => Number(run.observe(node)?.detail['snapshotIndex']) > 0;
-  const describeSnapshot = (at: NodeId): Row =>
-    missed && hasSnapshot(at) ? [{ ...disk(labels.snapshotUpTo(missed.zxid)), at }] : [];
-  const reports = listSent(run, behind, leader, 'AckEpoch').filter(
-    ({ summary }) => summary['last'] === later[0]?.zxid,
-  );
-  // The transfer of a snapshot is not traced as a message.
-  const fate = hasSnapshot(behind) ? 'delivered' : 'inFlight';
-  const transfers: Row = run
-    .notes('synchronizes', leader)
-    .filter(({ data }) => data['mode'] === 'SNAP')
-    .map(({ data }) => ({
-      id: 'snap',
-      from: leader,
-      to: behind,
-      fate,
-      label: `SNAP ${data['keep']}`,
-    }));
-  const request = missed === undefined ? [] : describeClientExchange(run, leader, missed).request;
-  const broadcast = (['Propose', 'Ack', 'Commit'] as const).map((kind) =>
-    missed === undefined
-      ? []
-      : describeMessages(run, kind, missed).filter(({ from, to }) => from !== behind && to !== behind),
-  );
-  const rows: Sequence['rows'] = [
-    [...request, { at: behind, text: zabFigureText.value.isolated, tone: 'fault' }],
-    ...broadcast,
-    [
-      ...describeSnapshot(leader),
-      ...(reports.length === 0 ? [] : [{ at: behind, text: labels.reconnected }]),
-    ],
-    describeReport(reports),
-    { rows: [transfers.slice(0, 1), describeSnapshot(behind)] },
   ];
-  const applied = logs({
-    heading: 'zxid',
-    columns: [0, 1, 2].map((i) => kept[i]?.zxid ?? ''),
-    rows: nodes.map((node) => ({
-      ...run.node(node),
-      cells: kept.slice(0, run.observe(node)?.appliedIndex ?? 0).map((each) => ({
-        text: each?.command,
-        tone: hasSnapshot(node) ? 'muted' : findValueTone(each?.command),
-        isCommitted: true,
-      })),
-    })),
-    ...(nodes.some(hasSnapshot) ? { legend: labels.compacted } : {}),
-  });
-  return drawExchange(run, nodes, rows, applied);
 }
 
 function getLanes(run: TracedRun): readonly [former: NodeId, ahead: NodeId, behind: NodeId] {
@@ -185,5 +159,9 @@ function describeRepair(run: TracedRun, leader: NodeId, follower: NodeId): Seque
 }
 
 function drawRows(run: TracedRun, rows: Sequence['rows']): Figure {
-  return drawExchange(run, getLanes(run), rows, drawHistories(run, getLanes(run), 3, { hasLegend: true }));
+  return drawExchange(run, getLanes(run), rows, drawAllHistories(run));
+}
+
+function drawAllHistories(run: TracedRun): Panel {
+  return drawHistories(run, getLanes(run), 3, { hasLegend: true });
 }

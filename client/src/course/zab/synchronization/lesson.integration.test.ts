@@ -1,16 +1,22 @@
 // @module-tag seeded
 
-import { expect } from 'vitest';
+import { expect, it } from 'vitest';
+import { traceRun } from '../../../../testing/lessons/check-figure.js';
 import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { PlaybackClock } from '../../../activities/lesson/playback-clock.js';
+import { Stage } from '../../../activities/stage/stage.js';
+import { SimulatedCluster } from '../../../cluster/simulated/simulated-cluster.js';
+import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
+import { createExampleNodes } from '../../../workbench/setup/example-nodes.js';
+import { commit, createExamplePutCommand, startZab, untilApplied } from '../set-up.js';
 import { zabSynchronization } from './lesson.js';
 
-testLesson('a new ZAB leader synchronizes followers with DIFF, TRUNC and SNAP', zabSynchronization, (at) => {
+testLesson('a new ZAB leader synchronizes followers with DIFF and TRUNC', zabSynchronization, (at) => {
   const { leader, behind } = at('diff').facts;
   const { former } = at('crash').facts;
-  const getLastZxids = (step: 'crash' | 'predict' | 'trunc' | 'conclusion') =>
+  const getLastZxids = (step: 'crash' | 'predict' | 'trunc') =>
     [former, leader, behind].map((node) => at(step).observe(node)?.detail['lastZxid']);
-  const findLastSynchronization = (step: 'diff' | 'trunc' | 'conclusion') =>
-    at(step).notes('synchronizes').at(-1)?.data;
+  const findLastSynchronization = (step: 'diff' | 'trunc') => at(step).notes('synchronizes').at(-1)?.data;
 
   expect(getLastZxids('crash')).toEqual(['(1, 2)', '(1, 1)', '(0, 0)']);
   expect(findLastSynchronization('diff')).toMatchObject({ to: behind, mode: 'DIFF', lacks: 1 });
@@ -20,17 +26,30 @@ testLesson('a new ZAB leader synchronizes followers with DIFF, TRUNC and SNAP', 
   expect(at('established').labels).toContain('COMMIT soup');
 
   expect(getLastZxids('predict')).toEqual(['(1, 2)', '(2, 1)', '(2, 1)']);
+  expect(at('predict').labels).toEqual(expect.arrayContaining(['tea', 'proposed (2, 1) soup', '?']));
+  expect(at('predict').labels).not.toContain('soup');
   expect(findLastSynchronization('trunc')).toMatchObject({ to: former, mode: 'TRUNC', keep: '(1, 1)' });
   expect(getLastZxids('trunc')).toEqual(Array(3).fill('(2, 1)'));
   expect(at('trunc').labels).toEqual(
     expect.arrayContaining(['ACK-E last (1, 2)', 'TRUNC (1, 1)', 'tea', '(2, 1) soup']),
   );
+});
 
-  expect(findLastSynchronization('conclusion')).toMatchObject({ to: behind, mode: 'SNAP' });
-  expect(at('conclusion').labels).toEqual(
-    expect.arrayContaining(['PROPOSAL kimbap', 'ACK kimbap', 'COMMIT kimbap', 'SNAP (2, 2)']),
+it('a leader whose log no longer has what a follower lacks sends SNAP', async () => {
+  const cluster = new SimulatedCluster(createExampleNodes(3));
+  const stage = new Stage(cluster, new PlaybackClock(cluster));
+  const options = { snapshotEveryTransactions: 1, snapshotTrailingTransactions: 0 };
+  const [leader, other, behind] = await startZab(stage, 3, options);
+  await stage.setFaults(createLinkCutFaults([behind], [leader, other]));
+  const index = await commit(stage, leader, createExamplePutCommand('lunch', 'pizza'), [leader, other]);
+  await stage.until(
+    () => stage.observe(leader)?.firstIndex === index + 1 && stage.observe(behind)?.role === 'looking',
   );
-  expect(getLastZxids('conclusion')).toEqual(Array(3).fill('(2, 2)'));
+  await stage.setFaults([]);
+  await untilApplied(stage, [behind], index);
+
+  expect(traceRun(cluster).notes('synchronizes').at(-1)?.data).toMatchObject({ to: behind, mode: 'SNAP' });
+  expect(stage.observe(behind)?.detail['lastZxid']).toBe('(1, 1)');
 });
 
 testExperiment(zabSynchronization, ({ value, result, run, labels }) => {

@@ -1,9 +1,7 @@
-import type { NodeId } from '@quorate/protocols/core';
 import { defineLesson, ruleValues } from '../../../activities/lesson/lesson.js';
 import type { Nodes } from '../../../activities/stage/nodes.js';
 import type { Hold, Stage } from '../../../activities/stage/stage.js';
 import { closeUpSpeed, watchingSpeed } from '../../../activities/stage/start.js';
-import { createLinkCutFaults } from '../../../cluster/state/faults/partition-faults.js';
 import { exampleValues } from '../../../ui/text/example-values.js';
 import {
   commit,
@@ -12,16 +10,12 @@ import {
   propose,
   rankVoters,
   startZab,
-  untilApplied,
   untilEstablished,
   untilStored,
 } from '../set-up.js';
 import prose from './en.md';
-import { drawDivergence, drawElection, drawNewLeader, drawRejoin, drawSnapshot } from './figures.js';
+import { drawDivergence, drawElection, drawNewLeader, drawQuestion, drawRejoin } from './figures.js';
 import { text } from './text.js';
-
-/** A node replaces its whole history with a snapshot when it applies the lesson's last transaction. */
-const earlySnapshot = { snapshotEveryTransactions: 3, snapshotTrailingTransactions: 0 };
 
 /** A new leader makes every follower's history equal to its own, with DIFF or TRUNC (Zab, phase 2). */
 export const zabSynchronization = defineLesson({
@@ -38,9 +32,8 @@ export const zabSynchronization = defineLesson({
     crash: { figure: drawDivergence },
     diff: { figure: drawElection },
     established: { figure: drawNewLeader },
-    predict: { figure: drawRejoin, answer: 'newer' },
+    predict: { figure: drawQuestion, answer: 'newer' },
     trunc: { figure: drawRejoin },
-    conclusion: { figure: drawSnapshot },
     explore: {},
   },
   facts: {
@@ -50,11 +43,10 @@ export const zabSynchronization = defineLesson({
     predict: { leader: String, former: String, epoch: Number, tea: String, soup: String },
     trunc: { leader: String, former: String, tea: String, soup: String },
     explore: { pizza: String },
-    conclusion: { leader: String, behind: String, kimbap: String },
   },
   async *play(stage) {
-    const { pizza, tea, soup, kimbap } = exampleValues.value;
-    const nodes = await startZab(stage, 3, earlySnapshot);
+    const { pizza, tea, soup } = exampleValues.value;
+    const nodes = await startZab(stage, 3);
     const [former, behind, leader] = nodes;
     await stage.setSpeed(watchingSpeed);
     await makeHistoriesDiffer(stage, nodes);
@@ -92,10 +84,6 @@ export const zabSynchronization = defineLesson({
     await stage.resume();
     await stage.until(() => stage.observe(leader)?.progress?.[former]?.match === 2);
     yield { step: 'trunc', facts: { leader, former, tea, soup } };
-
-    await stage.setSpeed(watchingSpeed);
-    await missSnapshot(stage, leader, former, behind);
-    yield { step: 'conclusion', facts: { leader, behind, kimbap } };
     yield { step: 'explore', facts: { pizza } };
   },
   experiment: {
@@ -139,21 +127,4 @@ async function skipToReport(stage: Stage, report: Hold, speed = closeUpSpeed): P
   await stage.resume();
   await stage.until(report.hasMatched);
   await stage.setSpeed(speed);
-}
-
-/** Isolates a follower while the leader commits a transaction and compacts its history, and lets it catch up. */
-async function missSnapshot(stage: Stage, leader: NodeId, other: NodeId, behind: NodeId): Promise<void> {
-  const report = await stage.hold({ event: 'send', kind: 'AckEpoch' });
-  await stage.setFaults(createLinkCutFaults([behind], [leader, other]));
-  const index = await commit(stage, leader, createExamplePutCommand('lunch', exampleValues.value.kimbap), [
-    leader,
-    other,
-  ]);
-  await stage.until(
-    () => stage.observe(leader)?.firstIndex === index + 1 && stage.observe(behind)?.role === 'looking',
-  );
-  await stage.setFaults([]);
-  await skipToReport(stage, report, watchingSpeed);
-  await report.release();
-  await untilApplied(stage, [behind], index);
 }

@@ -5,11 +5,10 @@ export const zabSynchronizationLesson: typeof text.value = {
   figure: {
     elected: { byHistory: '선출: 최신 히스토리', byId: '선출: 가장 큰 ID' },
     restarted: '재시작',
-    reconnected: '다시 연결됨',
+    proposed: (transaction) => `${transaction} 제안`,
+    afterwards: '동기화 후',
     report: (zxid) => `ACK-E 마지막 ${zxid}`,
     lacks: (zxid) => `${zxid} 없음`,
-    snapshotUpTo: (zxid) => `${zxid}까지의 스냅샷`,
-    compacted: '회색: 스냅샷에만 있음',
   },
   experiment: () => ({
     label: '최신 히스토리로 시작',

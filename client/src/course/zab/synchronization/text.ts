@@ -4,11 +4,10 @@ export const text = defineText('zabSynchronizationLesson', {
   figure: {
     elected: { byHistory: 'elected: latest history', byId: 'elected: highest id' },
     restarted: 'restarted',
-    reconnected: 'reconnected',
+    proposed: (transaction: string) => `proposed ${transaction}`,
+    afterwards: 'after',
     report: (zxid: string) => `ACK-E last ${zxid}`,
     lacks: (zxid: string) => `has no ${zxid}`,
-    snapshotUpTo: (zxid: string) => `snapshot to ${zxid}`,
-    compacted: 'grey: only in a snapshot',
   },
   experiment: () => ({
     label: 'Start from the most recent history',
