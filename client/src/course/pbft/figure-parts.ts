@@ -137,7 +137,7 @@ export function drawContest(
   ];
 }
 
-/** Draws two clients' requests to the primary, and the PRE-PREPARE that it has sent to each of three backups. */
+/** Draws two clients' requests to the primary, and its PRE-PREPARE for each backup, or a question mark until then. */
 export function drawRivalRequests(run: TracedRun): Figure {
   const [primary = '', ...backups] = run.voters;
   const clients = run.voters.slice(-2);
@@ -147,6 +147,10 @@ export function drawRivalRequests(run: TracedRun): Figure {
     ),
   );
   const prePrepares = listPhaseMessages(run, 'PrePrepare');
+  const isUndecided = prePrepares.length === 0 && requests.length === clients.length;
+  const proposals = isUndecided
+    ? backups.map((to) => ({ id: to, from: primary, to, fate: 'ready' as const, label: '#1 ?' }))
+    : prePrepares;
   const progress = listProgress(run);
   const actors = [
     ...clients.map((id, i) => ({ ...run.client(id), x: 0.07 + 0.86 * i, y: 0.08 })),
@@ -163,7 +167,7 @@ export function drawRivalRequests(run: TracedRun): Figure {
       };
     }),
   ];
-  return [network({ actors, card: { width: 104, rowCount: 1 }, arrows: [...requests, ...prePrepares] })];
+  return [network({ actors, card: { width: 104, rowCount: 1 }, arrows: [...requests, ...proposals] })];
 }
 
 /** Returns the columns of the last replica's client: its request for a sequence number, and the replies. */

@@ -18,7 +18,7 @@ import {
   untilStarted,
 } from '../set-up.js';
 import prose from './en.md';
-import { drawSpread, drawTrial } from './figures.js';
+import { drawDuplicates, drawSpread, drawTrial } from './figures.js';
 import { createFanOutOptions, sampleCount, sampleGossip, trialNodeCount } from './statistics.js';
 import { type BroadcastSpread, text } from './text.js';
 
@@ -44,7 +44,7 @@ export const gossip = defineLesson({
   },
   steps: {
     firstRound: { figure: (run) => drawSpread(run) },
-    predict: { figure: (run) => drawSpread(run), answer: 'once' },
+    predict: { figure: drawDuplicates, answer: 'once' },
     spread: { figure: (run, facts) => drawSpread(run, facts !== undefined) },
     conclusion: { figure: (run) => drawSpread(run, true) },
     explore: {},

@@ -11,6 +11,11 @@ export const gossipLesson: typeof text.value = {
   }),
   figure: {
     title: (fanOut, nodes) => `노드 ${nodes}개, 팬아웃 ${fanOut}`,
+    otherPeer: '다른 노드',
+    randomPeers: '무작위로 고른 노드',
+    copy: (position) => `사본 ${position}`,
+    fanOut: (fanOut) => `팬아웃 ${fanOut}`,
+    howMany: '사본 몇 개?',
     completeRuns: '모두 받은 실행',
     meanReached: '받은 노드(평균)',
     meanCopies: '플러딩 대비 사본',

@@ -54,8 +54,16 @@ function drawNodes(run: TracedRun, showsLease: boolean): Figure {
     { ...run.client(leader, labels.reader), x: 0.22, y: 0.92 },
     { ...run.client(successor, labels.writer), x: 0.66, y: 0.1 },
   ];
+  const isAsking = !showsLease && describeWrite(run).some(({ from }) => from === successor);
+  const question: Arrow = {
+    id: 'read',
+    from: run.client(leader).id,
+    to: leader,
+    fate: 'ready',
+    label: labels.read,
+  };
   const arrows = isPartitioned
-    ? [...describeWrite(run), ...describeRead(run)]
+    ? [...describeWrite(run), ...describeRead(run), ...(isAsking ? [question] : [])]
     : renewal.map((message) => ({
         ...message,
         label: message.kind === 'Heartbeat' ? 'Heartbeat' : labels.grant,

@@ -1,6 +1,6 @@
 import { majority } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
-import { markIfNotSentYet } from '../../../figure/parts/arrow.js';
+import { type Arrow, markIfNotSentYet } from '../../../figure/parts/arrow.js';
 import { countTowardsQuorum } from '../../../figure/parts/details.js';
 import { network } from '../../../figure/parts/network.js';
 import type { TracedMessage } from '../../../figure/traced-messages.js';
@@ -11,6 +11,26 @@ import { describeMessage, describeProposer, listRounds, placeAcceptors } from '.
 import { listChosenValues } from '../set-up.js';
 
 const acceptorCount = 3;
+const places = { proposer: { x: 0.25, y: 0.11 }, learner: { x: 0.75, y: 0.11 }, acceptorY: 0.7 };
+const card = { width: 156, rowCount: 2 };
+
+/** Draws the roles, and a question mark in place of each Prepare. */
+export function drawQuestion(run: TracedRun): Figure {
+  const [proposer = '', learner = '', ...acceptors] = run.voters;
+  const value = run.getExample('pizza');
+  const text = paxosFigureText.value;
+  const actors = [
+    {
+      ...run.node(proposer),
+      details: [text.proposer, { text: text.wants(value), tone: getValueTone(value) }],
+      ...places.proposer,
+    },
+    { ...run.node(learner), details: [text.learner], ...places.learner },
+    ...placeAcceptors(run, acceptors).map((acceptor) => ({ ...acceptor, y: places.acceptorY })),
+  ];
+  const arrows = acceptors.map((to): Arrow => ({ id: to, from: proposer, to, fate: 'ready', label: '?' }));
+  return [network({ actors, card, arrows })];
+}
 
 export function drawPhase1(run: TracedRun): Figure {
   const promises = listRounds(run, 1, 'Promise').flat();
@@ -52,20 +72,18 @@ function drawRoles(run: TracedRun, messages: readonly TracedMessage[]): Figure {
     {
       ...proposing,
       details: [...(proposing.details ?? []), countVotes('Promise', proposer)],
-      x: 0.25,
-      y: 0.11,
+      ...places.proposer,
     },
     {
       ...run.node(learner),
       value: learned,
       tone: findValueTone(learned),
       details: [text.learner, countVotes('Accepted', learner)],
-      x: 0.75,
-      y: 0.11,
+      ...places.learner,
     },
     ...placeAcceptors(run, acceptors).map((acceptor) => ({
       ...acceptor,
-      y: 0.7,
+      y: places.acceptorY,
       details: acceptor.isCrashed
         ? []
         : [
@@ -87,5 +105,5 @@ function drawRoles(run: TracedRun, messages: readonly TracedMessage[]): Figure {
     const arrow = describeMessage(run, message);
     return message.kind === 'Accept' ? markIfNotSentYet(arrow) : arrow;
   });
-  return [network({ actors, card: { width: 156, rowCount: 2 }, regions, arrows })];
+  return [network({ actors, card, regions, arrows })];
 }

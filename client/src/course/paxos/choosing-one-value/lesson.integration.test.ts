@@ -20,6 +20,7 @@ testLesson('a value is chosen by different majorities in the two phases', choosi
     ...Array(3).fill('acceptor'),
   ]);
 
+  expect(at('roles').labels).toEqual(expect.arrayContaining(['prefers pizza', '?']));
   expect(at('roles').labels).not.toContain(`Prepare ${ballot}`);
   expect(at('prepare').labels).toContain(`Prepare ${ballot}`);
   // The acceptors know the value only once they have received an Accept.

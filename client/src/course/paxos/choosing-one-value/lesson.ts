@@ -6,7 +6,7 @@ import { closeUpSpeed, watchingSpeed } from '../../../activities/stage/start.js'
 import { exampleValues } from '../../../ui/text/example-values.js';
 import { listChosenValues, sendPrepare, startPaxos, untilEachStateMatches } from '../set-up.js';
 import prose from './en.md';
-import { drawPhase1, drawPhase2 } from './figures.js';
+import { drawPhase1, drawPhase2, drawQuestion } from './figures.js';
 import { text } from './text.js';
 
 /** Each phase needs a majority of the acceptors, and the two may differ (Paxos Made Simple, section 2.2). */
@@ -20,7 +20,7 @@ export const choosingOneValue = defineLesson({
     load: () => import('../../../../../shared/protocols/src/paxos/acceptor.ts?raw'),
   },
   steps: {
-    roles: { figure: drawPhase1, answer: 'number' },
+    roles: { figure: drawQuestion, answer: 'number' },
     prepare: { figure: drawPhase1 },
     promise: { figure: drawPhase1 },
     predict: { figure: drawPhase2, answer: 'all' },

@@ -16,6 +16,8 @@ testLesson(
         event.type === 'proposed' && event.node === node ? event.entries.map(([, command]) => command) : [],
       );
     expect(backups.map(listAccepted)).toEqual([['pizza'], ['pizza'], ['tea']]);
+    expect(at('requests').labels).toContain('#1 ?');
+    expect(at('predict').labels).not.toContain('#1 ?');
 
     const slotsAt = (step: 'predict' | 'prepared') =>
       backups.map((node) => findSlot(at(step).observe(node), 1));

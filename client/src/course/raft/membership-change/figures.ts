@@ -1,5 +1,6 @@
 import { majority, type NodeId, type Observation } from '@quorate/protocols/core';
 import { type Figure, type Panel, withTitle } from '../../../figure/figure.js';
+import type { Arrow } from '../../../figure/parts/arrow.js';
 import { type LogRow, logs } from '../../../figure/parts/logs.js';
 import { type Network, network } from '../../../figure/parts/network.js';
 import {
@@ -24,8 +25,13 @@ export const newVoterCount = 3;
 /** The number of nodes on the first leader's side of the partition. */
 const leftCount = majority(newVoterCount);
 
+/** Draws the majorities that each configuration needs, and the command that each side is about to receive. */
 export function drawConfigurations(run: TracedRun): Figure {
-  return drawCluster(run, describeConfigurations(run));
+  const [leader = '', , rival = ''] = listNodes(run);
+  const questions = [leader, rival].map(
+    (to): Arrow => ({ id: to, from: run.client(to).id, to, fate: 'ready', label: labels.value.canCommit }),
+  );
+  return drawCluster(run, describeConfigurations(run), { questions });
 }
 
 /** Draws a majority of each configuration, such that the two share no node. */
@@ -37,10 +43,12 @@ export function drawDisjointMajorities(run: TracedRun): Figure {
   return drawCluster(
     run,
     bands.map((band) => ({ ...band, tone: 'fault' })),
-    [
-      { ids: left, label: majorityOf(names.new), tone: 'fault' },
-      { ids: right, label: majorityOf(names.old), tone: 'fault' },
-    ],
+    {
+      regions: [
+        { ids: left, label: majorityOf(names.new), tone: 'fault' },
+        { ids: right, label: majorityOf(names.old), tone: 'fault' },
+      ],
+    },
   );
 }
 
@@ -85,7 +93,11 @@ export function drawCommits(run: TracedRun): Figure {
 }
 
 /** With `regions`, the nodes show the configurations that they would use halfway through a direct switch. */
-function drawCluster(run: TracedRun, bands: readonly QuorumBand[], regions: Network['regions'] = []): Figure {
+function drawCluster(
+  run: TracedRun,
+  bands: readonly QuorumBand[],
+  { regions = [], questions }: Pick<Network, 'regions'> & { readonly questions?: readonly Arrow[] } = {},
+): Figure {
   const nodes = listNodes(run);
   const [leader = '', , rival = ''] = nodes;
   const isPartitioned = run.isCut(leader, rival);
@@ -100,10 +112,11 @@ function drawCluster(run: TracedRun, bands: readonly QuorumBand[], regions: Netw
         : labels.value.names[i < leftCount ? 'new' : 'old'],
     ],
   }));
-  const arrows = (isPartitioned ? [leader, rival] : [])
+  const commands = (isPartitioned ? [leader, rival] : [])
     .flatMap((node) => describeLastCommand(run, node))
     .filter(({ label }) => !isConfiguration(label))
     .map((arrow) => ({ ...arrow, from: run.client(arrow.to).id }));
+  const arrows = isPartitioned && questions !== undefined ? questions : commands;
   const clients = [
     { ...run.client(leader), x: 0.26, y: 0.1 } as const,
     { ...run.client(rival), x: 0.68, y: 0.1 } as const,

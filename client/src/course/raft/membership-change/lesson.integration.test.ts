@@ -9,6 +9,7 @@ testLesson('a joint configuration commits only with both majorities', membership
   const newVoters = [leader, follower, rival];
   expect(at('predict').observe(follower)?.incoming).toEqual(newVoters);
   expect(at('predict').observe(rival)).toMatchObject({ role: 'follower', lastIndex: 1 });
+  expect(at('predict').labels.filter((label) => label === 'commits?')).toHaveLength(2);
 
   const { observe, labels } = at('blocked');
   expect(observe(leader)).toMatchObject({ role: 'leader', lastIndex: 3, commitIndex: 1 });

@@ -4,6 +4,7 @@ import type { labels, text } from './text.js';
 export const membershipChangeLabels: typeof labels.value = {
   names: { old: '기존', new: '신규', joint: '기존+신규' },
   removed: '제외됨',
+  canCommit: '커밋될까?',
   newRun: ['새 실행', '이번에는 파티션 없음'],
   needsBoth: (name) => `${name}, 둘 다 필요`,
   commit: (index) => `인덱스 ${index} 커밋`,

@@ -4,6 +4,7 @@ import { defineText } from '../../../ui/text/language.js';
 export const labels = defineText('membershipChangeLabels', {
   names: { old: 'old', new: 'new', joint: 'old+new' },
   removed: 'removed',
+  canCommit: 'commits?',
   newRun: ['New run', 'without the partition'],
   needsBoth: (name: string) => `${name} needs both`,
   commit: (index: number) => `commit of #${index}`,
