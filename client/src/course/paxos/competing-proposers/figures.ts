@@ -18,7 +18,15 @@ export function drawExchanges(run: TracedRun): Figure {
   return drawDuel(run, listExchangeRows(run));
 }
 
-/** Draws the same, with the backoff that follows the last refusal. */
+/** Draws the same without the refused Prepare, whose label would suggest what happens to the delayed Accept. */
+export function drawOvertaking(run: TracedRun): Figure {
+  const exchanges = listExchanges(run).filter(
+    ({ request, reply }) => request.kind !== 'Prepare' || reply?.kind !== 'Refused',
+  );
+  return drawDuel(run, listExchangeRows(run, exchanges));
+}
+
+/** Draws the exchanges, with the backoff that follows the last refusal. */
 export function drawBackoff(run: TracedRun): Figure {
   const rows = listExchangeRows(run);
   const refusal = listExchanges(run).findLast(({ reply }) => reply?.kind === 'Refused')?.reply;
@@ -30,9 +38,9 @@ export function drawBackoff(run: TracedRun): Figure {
   );
 }
 
-function listExchangeRows(run: TracedRun): readonly Row[] {
+function listExchangeRows(run: TracedRun, exchanges = listExchanges(run)): readonly Row[] {
   const chosen = listChosenValues(run.events);
-  return listExchanges(run).flatMap(({ request, reply }) => {
+  return exchanges.flatMap(({ request, reply }) => {
     const value = run.notes('accepted').find(({ data }) => data['ballot'] === request.epoch)?.data['value'];
     const position = reply?.kind === 'Accepted' ? chosen.indexOf(String(value)) : -1;
     const choice: LocalEvent = {

@@ -18,6 +18,8 @@ testLesson('two proposers preempt each other until one of them waits', competing
   expect(rejectionsOf(low, 'lowPrepare')).toEqual([first, first, first]);
 
   expect(rejectionsOf(first, 'predict')).toEqual([]);
+  expect(at('predict').labels).toContain(`Promise ${first}`);
+  expect(at('predict').labels.join()).not.toContain('Refused');
   expect(rejectionsOf(first, 'overtaken')).toEqual([second, second, second]);
   expect(at('overtaken').labels).toContain(`Refused: ${first} < ${second}`);
 

@@ -14,7 +14,7 @@ import {
   untilPreempted,
 } from '../set-up.js';
 import prose from './en.md';
-import { drawBackoff, drawExchanges, drawRequests } from './figures.js';
+import { drawBackoff, drawExchanges, drawOvertaking, drawRequests } from './figures.js';
 import { text } from './text.js';
 
 /** A ballot that every acceptor has promised, and the breakpoint that holds back its Accept messages. */
@@ -33,8 +33,8 @@ export const competingProposers = defineLesson({
   steps: {
     rivals: { figure: drawExchanges },
     lowPrepare: { figure: drawExchanges },
-    predict: { figure: drawExchanges, answer: 'nothing' },
-    overtaken: { figure: drawExchanges },
+    predict: { figure: drawOvertaking, answer: 'nothing' },
+    overtaken: { figure: drawOvertaking },
     livelock: { figure: drawRequests },
     conclusion: { figure: drawBackoff },
     explore: {},
@@ -89,7 +89,7 @@ export const competingProposers = defineLesson({
     control: 'rule',
     values: ruleValues,
     nodeCount: 5,
-    figure: drawExchanges,
+    figure: drawOvertaking,
     async *run(stage, rule) {
       const { pizza, tea } = exampleValues.value;
       const [winner, loser, ...acceptors] = await startPaxos(stage, {
