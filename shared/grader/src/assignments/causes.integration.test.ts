@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadCorpus, readMistake } from '../../corpus/corpus.js';
 import { describeEvent, getFocusIndex } from './harness/describe.js';
+import type { Failure } from './harness/types.js';
 import { assignmentsText } from './languages.js';
 import { createTester } from './test/assignment-suite.js';
 
@@ -63,12 +64,15 @@ const selections: Record<string, Record<string, string>> = {
     'no announcement': '60 ms, n1 receives Accepted from n2: noReaction',
     'no retry': "454 ms, n1 receives a client's propose request: noAnswer",
     'waiting for every acceptor': '43 ms, n1 receives Promise from n3: noReaction',
+    'giving up after 600 ballots': "133972 ms, n1's retry timer fires: noAnswer",
     'unlimited backoff': "594383 ms, n1's abandon timer fires: timeoutChoice at setTimer",
     'a fixed timeout': "0 ms, n1 receives a client's propose request: timeoutChoice at setTimer",
     'silence after a decision': '202 ms, n2 receives Prepare from n3: noReaction',
   },
   raft: {
     'classes: CheckQuorum that leaves no timer': "1580 ms, n2's heartbeat timer fires: noRepeat",
+    'ticker: a matchIndex that starts at the end of the log':
+      '485 ms, n1 receives AppendEntries from n2: messageLoop at send',
     'a leader that does not back up': '573 ms, n2 receives AppendEntriesReply from n1: noReaction',
     'a commit that does not count the leader': '295 ms, n2 receives AppendEntriesReply from n1: noReaction',
     'classes: a pipeline that is never rewound': '413 ms, n1 receives AppendEntriesReply from n2: noReaction',
@@ -109,6 +113,9 @@ const selections: Record<string, Record<string, string>> = {
   },
 };
 
+const countEvents = ({ omittedEventCount, events, omittedLaterCount }: Failure) =>
+  omittedEventCount + events.length + omittedLaterCount;
+
 describe.each(Object.entries(selections))('a failure of %s', (id, expected) => {
   it.each(Object.entries(expected))('selects the cause of %s', async (name, selection) => {
     const corpus = await loadCorpus(id);
@@ -120,6 +127,8 @@ describe.each(Object.entries(selections))('a failure of %s', (id, expected) => {
     const failure = found && (await tester.replay(found.spec)).failure;
     const event = failure?.events[getFocusIndex(failure)];
     if (!failure || !event) throw new Error('expected a recorded failure');
+    expect(failure.violation).toMatchObject({ explanation: found?.violation.explanation });
+    expect(countEvents(failure)).toBe(found && countEvents(found));
     const method = source
       .split('\n')
       [(failure.violation.line ?? 0) - 1]?.match(/node\.(send|broadcast|\w+Timer)/)?.[1];

@@ -11,6 +11,7 @@ const blamingReasons: readonly CauseReason[] = [
   'extraElection',
   'extraMessage',
   'extraReset',
+  'messageLoop',
   'partialSend',
   'peerChoice',
   'timeoutChoice',

@@ -1,5 +1,6 @@
 import { type RandomState, seedRandom } from '@quorate/protocols/core';
 import type { Scheduler } from '@quorate/runtime/util';
+import type { Cost } from './budget.js';
 import type { CauseFinder } from './cause.js';
 import type { Fault, RunEvent, RunSpec } from './types.js';
 
@@ -9,14 +10,14 @@ const maxRecordedEvents = 1_500;
  * because each step includes a copy of the node's state, which can be large.
  */
 const maxRecordedLength = 20_000_000;
-/** Maximum number of events that are recorded after the one that `RecordingOptions.keeps`. */
+/** Maximum number of events that are recorded after the `RecordingOptions.focus`. */
 const maxLaterEvents = 500;
 
+/** What a replay needs to know about the unrecorded run that it repeats. */
 export type RecordingOptions = {
-  /** Receives every step, including those that are later discarded. */
-  readonly finder?: CauseFinder;
-  /** The position of an event that must not be discarded. The recording ends soon after it. */
-  readonly keeps?: number;
+  readonly gradedCosts: readonly Cost[];
+  /** The position of the event around which the run is recorded. */
+  readonly focus: number;
 };
 
 /**
@@ -25,7 +26,7 @@ export type RecordingOptions = {
  */
 export class RunRecorder {
   readonly choices: string[] = [];
-  /** The most recent events. It stays empty if `recording` is null. */
+  /** The events around the focus. It stays empty if `recording` is null. */
   readonly events: RunEvent[] = [];
   eventCount = 0;
   /** The number of events before `events`. */
@@ -37,9 +38,19 @@ export class RunRecorder {
   constructor(
     readonly spec: RunSpec,
     private readonly recording: RecordingOptions | null,
+    /** Receives every step, recorded or not. */
+    private readonly finder: CauseFinder | null,
     private readonly scheduler: Scheduler,
   ) {
     this.only = spec.only === null ? null : new Set(spec.only);
+  }
+
+  /** Whether the next event will be recorded. */
+  get isRecording(): boolean {
+    if (this.recording === null) return false;
+    const distance = this.eventCount - this.recording.focus;
+    if (distance <= 0) return -distance < maxRecordedEvents;
+    return distance <= maxLaterEvents && this.recordedLength <= maxRecordedLength;
   }
 
   /** Returns a generator for one named choice. Its samples do not depend on the run's other choices. */
@@ -58,15 +69,15 @@ export class RunRecorder {
   }
 
   add(event: RunEvent): void {
+    const { isRecording } = this;
     const index = this.eventCount++;
-    if (this.recording === null) return;
-    const { finder, keeps = Infinity } = this.recording;
-    if (event.kind === 'step') finder?.add(event, index);
-    if (index > keeps && (index > keeps + maxLaterEvents || this.recordedLength > maxRecordedLength)) return;
+    if (event.kind === 'step') this.finder?.add(event, index);
+    if (!isRecording) return;
+    if (this.events.length === 0) this.omittedCount = index;
     this.events.push(event);
     this.recordedLength += JSON.stringify(event).length;
-    if (index > keeps) return;
-    while (this.events.length > maxRecordedEvents || this.recordedLength > maxRecordedLength) {
+    if (index > (this.recording?.focus ?? 0)) return;
+    while (this.recordedLength > maxRecordedLength) {
       this.recordedLength -= JSON.stringify(this.events.shift()).length;
       this.omittedCount += 1;
     }

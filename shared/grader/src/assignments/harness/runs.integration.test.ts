@@ -185,6 +185,43 @@ it('stops a flood of messages in which no time passes', async () => {
   expect(result.failure?.violation.title).toBe('Message flood');
 });
 
+it.each([
+  {
+    mistake: 'a loop of messages that is logged',
+    onMessage: `console.log({ from, history: Array(20).fill(node.peers) });
+      if (node.now() >= 1_000) node.send(from, { type: 'Beat', padding: 'x'.repeat(1_000) });`,
+    title: 'Message flood',
+    selected: { reason: 'messageLoop', timeMs: expect.closeTo(1_000, -2), line: 4 },
+  },
+  {
+    mistake: 'a slow handler',
+    onMessage: 'for (let i = 0; i < 4_000; i++) bytes.copyWithin(0, 64);',
+    title: 'Too much computation',
+    selected: { reason: 'mostWork', input: { kind: 'message' }, line: undefined },
+  },
+])(
+  'selects the cause of $mistake, and replays it as it was graded',
+  async ({ onMessage, title, selected }) => {
+    const source = `const bytes = new Uint8Array(64_000);
+    const beat = (node) => { node.broadcast({ type: 'Beat' }); node.setTimer('beat', 100); };
+    export default { onStart: beat, onTimer: beat, onMessage(node, from) { ${onMessage} } };`;
+    const endings = new Set<number>();
+    const run = (cluster: TestCluster) => {
+      cluster.start();
+      try {
+        cluster.runFor(60_000);
+      } finally {
+        if (cluster.recorder.spec.only !== null) endings.add(cluster.recorder.eventCount);
+      }
+    };
+    const { failure } = (await runTest({ nodeCounts: [2], run }, {}, source)).result;
+    const { cause, events = [], violation } = failure ?? {};
+    expect(violation?.title).toBe(title);
+    expect({ ...events[cause?.index ?? -1], ...cause, line: violation?.line }).toMatchObject(selected);
+    expect(endings.size).toBe(1);
+  },
+);
+
 it('reports an exception as an error rather than a safety violation', async () => {
   const { findFailure } = await createTester('ping', 'export default { onStart() { throw 1; } };');
   expect((await findFailure())?.kind).toBe('error');

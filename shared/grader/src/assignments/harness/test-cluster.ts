@@ -1,7 +1,6 @@
 import { nextUint32, type RandomState, seedRandom } from '@quorate/protocols/core';
 import { Scheduler } from '@quorate/runtime/util';
 import {
-  type HandlerResult,
   listNodeIds,
   type NodeAction,
   type NodeInput,
@@ -10,7 +9,8 @@ import {
   type Sandbox,
   type Tagged,
 } from '../../sdk/index.js';
-import { RunBudget } from './budget.js';
+import { type Chain, RunBudget } from './budget.js';
+import type { CauseFinder } from './cause.js';
 import { checkFormats, type Formats, type MessageOf, type RequestOf, type StepOf } from './formats.js';
 import { TestNetwork } from './network.js';
 import { type RecordingOptions, RunRecorder } from './recorder.js';
@@ -54,6 +54,7 @@ export type TestClusterOptions<F extends Formats> = {
   readonly invariantSandbox: Sandbox | null;
   /** Null if the run's events are only counted. */
   readonly recording: RecordingOptions | null;
+  readonly finder: CauseFinder | null;
   readonly text: HarnessText;
 };
 
@@ -125,11 +126,15 @@ export class TestCluster<F extends Formats = Formats> {
   private optionalCount = 0;
 
   constructor(private readonly options: TestClusterOptions<F>) {
-    const { specification, spec, sandboxes, recording } = options;
+    const { specification, spec, sandboxes, invariantSandbox, recording, finder } = options;
     this.nodes = listNodeIds(spec.nodeCount);
-    this.budget = new RunBudget([...sandboxes, options.invariantSandbox], spec.nodeCount);
+    this.budget = new RunBudget(
+      [...sandboxes, invariantSandbox],
+      spec.nodeCount,
+      recording?.gradedCosts ?? [],
+    );
     this.random = seedRandom(spec.seed, spec.test);
-    this.recorder = new RunRecorder(spec, recording, this.scheduler);
+    this.recorder = new RunRecorder(spec, recording, finder, this.scheduler);
     this.network = new TestNetwork(this.scheduler, this.recorder);
     this.checker = specification.createChecker(this.nodes, false);
     for (const [i, id] of this.nodes.entries()) {
@@ -193,7 +198,7 @@ export class TestCluster<F extends Formats = Formats> {
   /** Sends a message from a scripted node. */
   sendAs(from: string, to: string, message: MessageOf<F>): void {
     this.recorder.add({ kind: 'scripted', timeMs: this.nowMs, from, to, message });
-    this.send({ from, to, message }, undefined);
+    this.send({ from, to, message }, undefined, null);
   }
 
   hasPendingTimer(id: string): boolean {
@@ -340,7 +345,12 @@ export class TestCluster<F extends Formats = Formats> {
     return node;
   }
 
-  private step(node: TestNode, input: NodeInput, sent: StepEvent['sent'] = null): void {
+  private step(
+    node: TestNode,
+    input: NodeInput,
+    sent: StepEvent['sent'] = null,
+    trigger: Chain | null = null,
+  ): void {
     if (!node.isRunning) return;
     const { specification, text } = this.options;
     const step: { -readonly [Key in keyof StepEvent]: StepEvent[Key] } = {
@@ -353,8 +363,11 @@ export class TestCluster<F extends Formats = Formats> {
       actions: [],
       after: null,
     };
+    const chain = { step, trigger, length: (trigger?.length ?? 0) + 1 };
     try {
-      const { actions, durable } = this.callHandler(node, input);
+      // The node's previous step may precede the recording.
+      if (node.lastStep !== null) step.before ??= this.inspect(node);
+      const { actions, durable, cost } = this.callHandler(node, input);
       node.durable = durable ?? node.durable;
       // Only the first reply to a waiting request reaches a client.
       step.actions = actions.filter(
@@ -362,6 +375,7 @@ export class TestCluster<F extends Formats = Formats> {
       );
       step.after = this.inspect(node);
       this.checkOwnInvariants(node.id);
+      this.budget.charge(chain, cost);
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
       if (step.after === null) step.actions = error.logs;
@@ -375,40 +389,40 @@ export class TestCluster<F extends Formats = Formats> {
     }
     node.lastStep = step;
     const excess = this.budget.findExcess(this.nowMs);
-    if (excess !== null) this.checkError({ ...text[excess](this.nowMs), nodes: [node.id] });
+    if (excess !== null) {
+      const nodes = [excess.causes?.[0].node ?? node.id];
+      throw new RunFailed({ ...text[excess.name](this.nowMs), kind: 'error', nodes }, excess.causes);
+    }
     this.checkError(checkFormats(specification.formats, step, text));
     const validated = step as Step as StepOf<F>;
     for (const rules of this.rules.get(node.id) ?? []) this.checkStep(rules.afterStep(validated));
     this.checkStep(this.checker.afterStep(validated));
     for (const listener of this.sendListeners) listener(validated);
-    for (const action of validated.actions) this.perform(node, action);
+    for (const action of validated.actions) this.perform(node, action, chain);
     for (const listener of this.listeners) listener(validated);
   }
 
-  private callHandler(
-    { id, sandbox, durable, random, clockOffsetMs }: TestNode,
-    input: NodeInput,
-  ): HandlerResult {
+  private callHandler({ id, sandbox, durable, random, clockOffsetMs }: TestNode, input: NodeInput) {
     const { fuel, characters } = sandbox.usage;
     const clockMs = this.nowMs + clockOffsetMs;
+    const recordsLines = this.recorder.isRecording;
+    if (this.options.recording !== null && input.kind !== 'start') sandbox.setRecordsLines(recordsLines);
     const start = () => {
       const peers = this.nodes.filter((other) => other !== id);
-      const recordsLines = this.options.recording !== null;
       return sandbox.start({ id, peers, durable, seed: nextUint32(random), recordsLines }, clockMs);
     };
     const result = input.kind === 'start' ? start() : sandbox.handle(input, clockMs);
-    const effectCount = result.actions.filter(({ kind }) => kind !== 'log').length;
-    this.budget.usage.actions += effectCount;
-    // Only a replay formats logs. That work must not end it earlier than the run that it repeats.
-    if (this.options.recording !== null && effectCount < result.actions.length) return result;
-    this.budget.usage.fuel += sandbox.usage.fuel - fuel;
-    this.budget.usage.characters += sandbox.usage.characters - characters;
-    return result;
+    const cost = {
+      actions: result.actions.filter(({ kind }) => kind !== 'log').length,
+      fuel: sandbox.usage.fuel - fuel,
+      characters: sandbox.usage.characters - characters,
+    };
+    return { ...result, cost };
   }
 
   private inspect(node: TestNode): NodeState | null {
-    const { recording, invariantSandbox } = this.options;
-    if (recording !== null || invariantSandbox !== null) node.state = node.sandbox.inspect();
+    const isNeeded = this.recorder.isRecording || this.options.invariantSandbox !== null;
+    node.state = isNeeded ? node.sandbox.inspect() : null;
     return node.state;
   }
 
@@ -422,9 +436,9 @@ export class TestCluster<F extends Formats = Formats> {
     if (name !== null) this.checkStep({ ...text.ownInvariant(name, node), nodes: [node] });
   }
 
-  private perform(node: TestNode, action: NodeAction<MessageOf<F>>): void {
+  private perform(node: TestNode, action: NodeAction<MessageOf<F>>, chain: Chain): void {
     if (action.kind === 'send')
-      this.send({ from: node.id, to: action.to, message: action.message }, action.line);
+      this.send({ from: node.id, to: action.to, message: action.message }, action.line, chain);
     if (action.kind === 'setTimer') this.setTimer(node, action.name, action.delayMs);
     if (action.kind !== 'clearTimer') return;
     node.timers.get(action.name)?.cancel();
@@ -439,12 +453,12 @@ export class TestCluster<F extends Formats = Formats> {
     timers.set(name, { dueMs: this.nowMs + delayMs, cancel });
   }
 
-  private send(envelope: Envelope<MessageOf<F>>, line: number | undefined): void {
+  private send(envelope: Envelope<MessageOf<F>>, line: number | undefined, trigger: Chain | null): void {
     const { from, to, message } = envelope;
     const sent = { timeMs: this.nowMs, line };
     this.network.send(envelope, () => {
       this.scripted.get(to)?.(envelope);
-      this.step(this.node(to), { kind: 'message', from, message }, sent);
+      this.step(this.node(to), { kind: 'message', from, message }, sent, trigger);
     });
   }
 

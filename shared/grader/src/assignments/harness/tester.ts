@@ -134,26 +134,27 @@ export class Tester {
     while (this.sandboxes.length < count) this.sandboxes.push(await this.load());
   }
 
+  /** Repeats a run as it was graded, to learn its costs and where it failed, and then records it. */
   private record(test: AssignmentTest, spec: RunSpec): Recording {
-    const { cluster, failed, missed } = this.run(test, spec, {});
-    if (failed === null) return { ...describeRun(cluster), failure: null, missed };
-    const match = this.findCause(test, { cluster, failed });
-    const isComplete = match === null || cluster.recorder.omittedCount === 0;
-    const shown = isComplete ? cluster : this.run(test, spec, { keeps: match.index }).cluster;
-    return { ...describeRun(shown), failure: toFailure({ cluster: shown, failed }, match), missed };
+    const graded = this.run(test, spec, null);
+    const causes = graded.failed?.causes;
+    const search = (recording: RecordingOptions | null) => {
+      const finder = causes ? new CauseFinder([...causes, last('unknown', null, {})]) : null;
+      return { ...this.run(test, spec, recording, finder), match: finder?.match ?? null };
+    };
+    const { budget, recorder } = graded.cluster;
+    const focus = (causes && search(null).match?.index) ?? recorder.eventCount - 1;
+    const { cluster, failed, missed, match } = search({ gradedCosts: budget.costs, focus });
+    const failure = failed && toFailure({ cluster, failed }, failed.causes && match);
+    return { ...describeRun(cluster), failure, missed };
   }
 
-  /** Finds the step that caused a recorded failure. It repeats the run if the recording lacks the earlier steps. */
-  private findCause(test: AssignmentTest, { cluster, failed }: FailedRun): Match | null {
-    if (failed.causes === null) return null;
-    const { spec, events, omittedCount } = cluster.recorder;
-    const finder = new CauseFinder([...failed.causes, last('unknown', null, {})]);
-    if (omittedCount > 0) this.run(test, spec, { finder });
-    else for (const [index, event] of events.entries()) if (event.kind === 'step') finder.add(event, index);
-    return finder.match;
-  }
-
-  private run(test: AssignmentTest, spec: RunSpec, recording: RecordingOptions | null): Run {
+  private run(
+    test: AssignmentTest,
+    spec: RunSpec,
+    recording: RecordingOptions | null,
+    finder: CauseFinder | null = null,
+  ): Run {
     const { assignment, text } = this.options;
     const { sandboxes, invariantSandbox } = this;
     const cluster = new TestCluster({
@@ -162,6 +163,7 @@ export class Tester {
       sandboxes,
       invariantSandbox,
       recording,
+      finder,
       text,
     });
     try {

@@ -96,6 +96,9 @@ export const harness: HarnessText = {
     noAnswer: (node) => `${node} 노드의 마지막 시도이며, 응답을 충분히 받지 못했습니다.`,
     noSuccess: (node) => `여기서 ${node} 노드가 선거를 시작하지만 표를 충분히 받지 못합니다.`,
     lateDelivery: (node) => `가장 오래 걸린 항목을 ${node} 노드가 이때야 전달합니다.`,
+    messageLoop: (node) =>
+      `이 종류의 이벤트가 꼬리를 물고 반복되면서 허용량을 가장 많이 썼습니다. 가장 긴 반복은 여기서 ${node} 노드가 보낸 메시지로 시작됩니다.`,
+    mostWork: (_node) => '이 종류의 이벤트가 허용량을 가장 많이 썼습니다.',
     reported: (node) => `테스트가 ${node} 노드의 이 이벤트를 원인으로 지목했습니다.`,
     lastStep: (node) => `${node} 노드의 마지막 이벤트입니다. 원인은 더 앞에 있을 수도 있습니다.`,
     unknown: () => '이 실행의 마지막 이벤트입니다. 어느 이벤트가 원인인지는 테스트가 알려 주지 않았습니다.',

@@ -97,6 +97,9 @@ export const harness = {
     noAnswer: (node: string) => `There ${node} makes its last attempt, which gets too few answers.`,
     noSuccess: (node: string) => `There ${node} starts an election, which gets too few votes.`,
     lateDelivery: (node: string) => `Only then does ${node} deliver the slowest item.`,
+    messageLoop: (node: string) =>
+      `Events of that kind used the most of the allowance, and trigger each other. There ${node} starts their longest chain.`,
+    mostWork: (_node: string) => 'Events of that kind used the most of the allowance.',
     reported: (node: string) => `The test names that step of ${node} as the cause.`,
     lastStep: (node: string) => `It is the last step of ${node}. The cause may be earlier.`,
     unknown: (_node: string) =>

@@ -240,6 +240,7 @@ export const guestSource = String.raw`(() => {
       if (mayContainNonFinite && json.includes('null')) stringify(node.durable, rejectNonFinite);
       return json;
     },
+    setRecordsLines: (value) => stringify((recordsLines = value)),
     readLogs: () => '[' + logs.join() + ']',
     display: () => inspect(protocol.display?.(node) ?? {}),
     inspect(name) {

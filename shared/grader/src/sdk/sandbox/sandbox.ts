@@ -142,6 +142,11 @@ export class Sandbox {
     return this.#callHandler(input, nowMs, null);
   }
 
+  /** Changes `StartOptions.recordsLines` for the following handlers. */
+  setRecordsLines(recordsLines: boolean): void {
+    this.#call(v.boolean(), 'setRecordsLines', recordsLines);
+  }
+
   display(): Display {
     return this.#call(displaySchema, 'display');
   }
