@@ -229,12 +229,17 @@ test('a lesson leads to the Raft assignment, whose stages share one draft @full'
 }) => {
   await page.goto(`${server.url}/playground/?lesson=log-replication&step=99`);
   await page.getByRole('link', { name: /^Implement it: / }).click();
-  await expect(page.locator('summary', { hasText: 'Stage 2: Replicate the log' })).toBeVisible();
+  const stageMenu = page.locator('.assignment-heading summary', { hasText: 'Stage' });
+  const replies = page.getByRole('heading', { name: 'Replies' });
+  await expect(stageMenu).toContainText('Stage 2: Replicate the log');
+  await expect(replies).toBeVisible();
   await page.goto(`${page.url()}&view=reference`);
   await expect(getCodeEditor(page)).toHaveAttribute('aria-readonly', 'true');
   await page.getByRole('link', { name: 'Open my draft' }).click();
   await pasteCode(page, '// mine');
-  await page.locator('summary', { hasText: 'Stage 1: Elect a leader' }).click();
+  await expect(stageMenu).toContainText('Stage 1: Elect a leader');
+  await expect(replies).toBeHidden();
+  await stageMenu.click();
   await page.getByRole('link', { name: 'Stage 2' }).click();
   await expect(page).toHaveURL(/stage=replication/);
   await expect(getCodeEditor(page)).toHaveText('// mine');

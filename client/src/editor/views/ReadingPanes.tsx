@@ -1,4 +1,4 @@
-import { describeFormat, type Formats } from '@quorate/grader/assignments';
+import { describeFormat, type Formats, type Statement } from '@quorate/grader/assignments';
 import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import { Button } from '../../ui/Button.js';
@@ -17,19 +17,29 @@ type Props = { readonly workspace: Workspace };
 export function ProblemStatementPane({ workspace }: Props) {
   const { summary, statement, formats, stages } = workspace.assignment.value;
   const stage = workspace.stage.value;
+  const isDraft = workspace.origin.value === 'draft';
   return (
     <div class="panel editor-prose">
       {workspace.course !== null && <CourseOrigin workspace={workspace} />}
       <strong>
         <TextWithCode text={summary} />
       </strong>
-      {stages !== undefined && workspace.origin.value === 'draft' && (
+      {stages !== undefined && isDraft && (
         <p>
           <strong>{editorText.value.stage(stages.indexOf(stage) + 1, stage.title)}.</strong>{' '}
           <TextWithCode text={stage.goal} />
         </p>
       )}
-      <Paragraphs texts={statement} />
+      <Prose parts={statement} />
+      {stages?.map(
+        (each, i) =>
+          each.statement && (
+            <details key={each.id} class="stage-statement" open={!isDraft || i <= stages.indexOf(stage)}>
+              <summary>{editorText.value.stage(i + 1, each.title)}</summary>
+              <Prose parts={each.statement} />
+            </details>
+          ),
+      )}
       <FormatList formats={formats} />
       <Hints workspace={workspace} />
     </div>
@@ -53,14 +63,29 @@ function CourseOrigin({ workspace }: Props) {
   );
 }
 
-function Paragraphs({ texts }: { readonly texts: readonly string[] }) {
+function Prose({ parts }: { readonly parts: Statement }) {
   return (
     <>
-      {texts.map((text) => (
-        <p key={text}>
-          <TextWithCode text={text} />
-        </p>
-      ))}
+      {parts.map((part, i) =>
+        typeof part === 'string' ? (
+          <p key={i}>
+            <TextWithCode text={part} />
+          </p>
+        ) : (
+          <Fragment key={i}>
+            <h2>
+              <TextWithCode text={part.title} />
+            </h2>
+            <ul class="statement-list">
+              {part.items.map((item, j) => (
+                <li key={j}>
+                  <TextWithCode text={item} />
+                </li>
+              ))}
+            </ul>
+          </Fragment>
+        ),
+      )}
     </>
   );
 }
@@ -136,7 +161,7 @@ export function ApiPane() {
   ];
   return (
     <div class="panel editor-prose">
-      <Paragraphs texts={text.apiIntro} />
+      <Prose parts={text.apiIntro} />
       {groups.map(({ title, prefix, members }) => (
         <Fragment key={title}>
           <h2>{title}</h2>
@@ -157,7 +182,7 @@ export function ApiPane() {
         </Fragment>
       ))}
       <h2>{text.keysTitle}</h2>
-      <Paragraphs texts={text.keys} />
+      <Prose parts={text.keys} />
     </div>
   );
 }

@@ -4,6 +4,7 @@ import { Command } from 'commander';
 import { type AssignmentLanguage, describeFormat } from '../../src/assignments/index.js';
 import { loadAssignment, readStarter } from '../assignments/load.js';
 import { assignmentArgument, languageOption, withErrorReporting } from '../assignments/options.js';
+import { formatStatement } from '../assignments/statement.js';
 
 type Options = { readonly language: AssignmentLanguage; readonly hints?: true };
 
@@ -22,13 +23,12 @@ async function createStarter(
   { parent }: Command,
 ): Promise<void> {
   const assignment = await loadAssignment(id, options.language);
-  const { title, summary, statement, formats, stages = [] } = assignment;
+  const { formats } = assignment;
   if (file !== undefined) {
     if (existsSync(file)) throw new Error(`${file} already exists. Choose another name.`);
     await writeFile(file, readStarter(assignment, options.language), { flag: 'wx' });
   }
-  const goals = stages.map((stage) => `${stage.title} (--stage ${stage.id}): ${stage.goal}`);
-  console.log([`${title}: ${summary}`, ...goals, ...statement].join('\n\n'));
+  console.log(formatStatement(assignment, Math.min(process.stdout.columns || Infinity, 100)));
   const lists = { Messages: formats.messages, Requests: formats.requests, Outputs: formats.outputs };
   for (const [heading, list] of Object.entries(lists))
     if (list.length > 0) console.log([`\n${heading}:`, ...list.map(describeFormat)].join('\n  '));

@@ -4,8 +4,15 @@ export default {
   title: 'Maximum',
   summary: 'Every node learns the largest number that any node was offered.',
   statement: [
-    'A client may `offer` a positive number to any node. Whenever a node learns of a larger number than it knew, it outputs `max`.',
-    'Never output a number that nobody offered. Once the faults stop, every node must output the largest number within 3 s.',
+    'A client may `offer` a positive number to any node.',
+    {
+      title: 'Rules',
+      items: [
+        'Whenever a node learns of a larger number than it knew, it outputs `max`.',
+        'Never output a number that nobody offered.',
+        'Once the faults stop, every node must output the largest number within 3 s.',
+      ],
+    },
   ],
   hints: ['A message can be lost, so repeat it with a timer.', 'Keep the number in `node.durable`.'],
   stages: [

@@ -2,13 +2,45 @@ export const bracha = {
   title: 'Bracha’s Byzantine broadcast',
   summary: 'Make all correct nodes deliver the same value or none, even if the sender equivocates.',
   statement: [
-    'Of n nodes, up to `f = Math.floor((n - 1) / 3)` are Byzantine. The tests use 4 to 13 nodes and play the Byzantine ones, which may stay silent or send any node any message whose fields have the listed types. They cannot forge `from`. An `id` or a `value` can be empty or contain any separator, so do not join the two into one key. A plain object is fine as a map.',
-    'A node that receives a `broadcast` request is its origin. It sends `Initial` to all nodes, with its own id as `origin` and the request’s `id` and `value`. A broadcast is identified by `origin` and `id` together, and several can run at once. The reply to the client is not checked.',
-    'Echo: on the first `Initial` of a broadcast that really comes from its origin, send `Echo` with the same fields to all nodes. As in Bracha’s paper, a node that has not echoed yet may also do so when it sends `Ready`.',
-    'Ready: when more than (n + f) / 2 nodes have sent `Echo` for one value, or at least f + 1 nodes have sent `Ready` for it, send `Ready` with that value to all nodes. For each broadcast, a node sends `Echo` for at most one value, and `Ready` for at most one value.',
-    "Deliver: when at least 2f + 1 nodes have sent `Ready` for one value, call `node.output({ type: 'deliver', origin, id, value })`, once per broadcast. “All nodes” and every count include the node itself. You may send it messages or count it directly.",
-    'Validity: every correct node delivers a correct origin’s broadcast. Integrity: no correct node delivers anything else for that origin. Agreement: if one correct node delivers a value, every correct node delivers that value, even if the origin is Byzantine.',
-    'Messages can be delayed for any time, reordered and duplicated, but are never lost, so you need no timers. The tests never restart a node. In a live cluster, a node that restarts or misses messages counts towards f. After the faults stop, the nodes have 10 s to deliver.',
+    'Of n nodes, up to `f = Math.floor((n - 1) / 3)` are Byzantine. A node that receives a `broadcast` request is its origin.',
+    {
+      title: 'What to implement',
+      items: [
+        'The origin sends `Initial` to all nodes, with its own id as `origin` and the request’s `id` and `value`.',
+        'On the first `Initial` of a broadcast that really comes from its origin, send `Echo` with the same fields to all nodes.',
+        'When more than (n + f) / 2 nodes have sent `Echo` for one value, or at least f + 1 have sent `Ready` for it, send `Ready` with that value to all nodes.',
+        "When at least 2f + 1 nodes have sent `Ready` for one value, call `node.output({ type: 'deliver', origin, id, value })`, once per broadcast.",
+      ],
+    },
+    {
+      title: 'Rules',
+      items: [
+        'A broadcast is identified by `origin` and `id` together. Several can run at once.',
+        'For each broadcast, send `Echo` for at most one value, and `Ready` for at most one value.',
+        'As in Bracha’s paper, a node that has not echoed yet may also do so when it sends `Ready`.',
+        '“All nodes” and every count include the node itself. You may send it messages or count it directly.',
+      ],
+    },
+    {
+      title: 'What must hold',
+      items: [
+        'Validity: every correct node delivers a correct origin’s broadcast.',
+        'Integrity: no correct node delivers anything else for that origin.',
+        'Agreement: if one correct node delivers a value, every correct node delivers that value, even if the origin is Byzantine.',
+      ],
+    },
+    {
+      title: 'What the tests do',
+      items: [
+        'They use 4 to 13 nodes, and play the Byzantine ones.',
+        'A Byzantine node may stay silent, or send any node any message whose fields have the listed types. It cannot forge `from`.',
+        'An `id` or a `value` can be empty or contain any separator, so do not join the two into one key. A plain object is fine as a map.',
+        'Messages can be delayed for any time, reordered and duplicated. They are never lost, so you need no timers.',
+        'No node restarts. In a live cluster, a node that restarts or misses messages counts towards f.',
+        'After the faults stop, the nodes have 10 s to deliver.',
+        'The reply to the client is not checked.',
+      ],
+    },
   ],
   hints: [
     '`node.broadcast` does not send to the node itself. When f nodes are silent, a quorum needs every correct node, including this one.',

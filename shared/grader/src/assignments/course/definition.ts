@@ -30,6 +30,8 @@ const id = v.pipe(
 const name = v.pipe(v.string(), v.regex(/^[a-z]\w{0,39}$/i, 'Use a name of at most 40 letters and digits.'));
 const title = text(100);
 const paragraph = text(2_000);
+const titledList = v.strictObject({ title, items: list(paragraph, 1, 20) });
+const statementPart = v.lazy((input) => (typeof input === 'object' ? titledList : paragraph));
 
 const primitives = new Map<string, v.GenericSchema>([
   ['string', v.string()],
@@ -78,7 +80,7 @@ const commonEntries = {
   id,
   title,
   summary: paragraph,
-  statement: list(paragraph, 0, 40),
+  statement: list(statementPart, 0, 40),
   hints: v.optional(list(paragraph, 0, 20), []),
   starter: text(programLimits.sourceLength),
   tests: list(testSchema, 1, 40),

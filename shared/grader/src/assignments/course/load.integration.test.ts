@@ -67,6 +67,7 @@ it.each([
 it.each([
   ["title: 'Maximum',", "title: 'Maximum' 1,", /SyntaxError/],
   ['hints:', 'hint:', /`hint` is not expected/],
+  ["title: 'Rules'", 'title: 1', /statement.1.title/],
   ['runs: 30', "runs: '30'", /tests.1.runs/],
   ["stage: 'faults'", "stage: 'fault'", /no stage "fault"/],
   ["id: 'one-offer'", "id: 'all-faults'", /Two tests/],

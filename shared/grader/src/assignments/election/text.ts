@@ -5,11 +5,52 @@ export const election = {
   title: 'Leader election',
   summary: 'Elect at most one leader per term, and elect one whenever a majority can communicate.',
   statement: [
-    'Implement Raft’s leader election (§5.2 of the Raft paper), without a log. A cluster has 2 to 9 nodes. Every node starts in term 0, and is a follower whenever it starts or restarts. Every message carries its sender’s current term. A node that receives a higher term, even in a reply, adopts it and becomes a follower.',
-    'When its `election` timer fires, a node becomes a candidate: it increments its term, votes for itself and sends `RequestVote` to its peers. They answer with `RequestVoteReply`. A node votes for the first candidate that asks in a term, never for a second, and never for a candidate of an earlier term. It may disregard `RequestVote` while it has a live leader (§6).',
-    "A candidate with the votes of a majority of all nodes becomes the leader, and calls `node.output({ type: 'leader', term })`. It sends its first `Heartbeat` within 50 ms, and another whenever its `heartbeat` timer fires. A node that receives a heartbeat of the current term resets its `election` timer, even if it is a candidate. Granting a vote also resets that timer, and a leader that steps down starts it again with a new timeout. A refused request or an outdated message must not reset it.",
-    'A message normally takes up to 15 ms. Send a heartbeat every 50 ms, and choose each election timeout at random from 150 to 300 ms. Timeouts of up to 800 ms also pass, and so does polling a deadline every 5 ms or more.',
-    'The tests lose and duplicate messages or delay them for any time, delay timers, make a node’s clock jump forward, cut links in one or both directions, and restart some or all nodes. Some tests play a node’s peers, and send only the listed fields. Once a majority is running without faults, there must be a leader within 5 s, and it must stay the leader.',
+    'Implement Raft’s leader election (§5.2 of the Raft paper), without a log.',
+    {
+      title: 'Terms',
+      items: [
+        'Every node starts in term 0. It is a follower whenever it starts or restarts.',
+        'Every message carries its sender’s current term.',
+        'A node that receives a higher term, even in a reply, adopts it and becomes a follower.',
+      ],
+    },
+    {
+      title: 'Voting',
+      items: [
+        'When its `election` timer fires, a node becomes a candidate. It increments its term, votes for itself and sends `RequestVote` to its peers.',
+        'A node answers `RequestVote` with `RequestVoteReply`. It votes for the first candidate that asks in a term.',
+        'It never votes for a second candidate, or for a candidate of an earlier term.',
+        'It may disregard `RequestVote` while it has a live leader (§6).',
+      ],
+    },
+    {
+      title: 'The leader',
+      items: [
+        "A candidate with the votes of a majority of all nodes becomes the leader, and calls `node.output({ type: 'leader', term })`.",
+        'It sends its first `Heartbeat` within 50 ms, and another whenever its `heartbeat` timer fires, every 50 ms.',
+      ],
+    },
+    {
+      title: 'The election timer',
+      items: [
+        'Choose each timeout at random from 150 to 300 ms.',
+        'Reset the `election` timer on a heartbeat of the current term, even as a candidate, and when you grant a vote.',
+        'A leader that steps down starts the timer again with a new timeout.',
+        'A refused request or an outdated message must not reset it.',
+        'Timeouts of up to 800 ms also pass, and so does polling a deadline every 5 ms or more.',
+      ],
+    },
+    {
+      title: 'What the tests do',
+      items: [
+        'A cluster has 2 to 9 nodes, and a message normally takes up to 15 ms.',
+        'Messages can be lost, duplicated or delayed for any time. Links can be cut in one or both directions.',
+        'Timers can fire late, and a node’s clock can jump forward.',
+        'Some or all nodes can restart.',
+        'Some tests play a node’s peers, and send only the listed fields.',
+        'Once a majority is running without faults, there must be a leader within 5 s, and it must stay the leader.',
+      ],
+    },
   ],
   hints: [
     'Start `onMessage` by comparing terms. If the message’s term is higher, adopt it, clear your vote and become a follower. Then handle the message.',

@@ -2,12 +2,44 @@ export const gossip = {
   title: 'Gossip on a budget',
   summary: 'Spread broadcasts to 25 nodes quickly, with at most 20 messages per broadcast.',
   statement: [
-    "A client sends a `broadcast` request to any node. Its `id` and `value` form an item, which every node, including that one, delivers exactly once with `node.output({ type: 'deliver', id, value })`. A value is any string, even an empty one, and two items may have the same value. The order of deliveries and the reply to the client are not checked.",
-    'Items travel, unchanged, only in `Gossip` messages. One message may carry up to 500 of them. You decide when to push items, and to which peers.',
-    'Anti-entropy repairs what the pushes miss, and lets different implementations work together. At least once per second, each node sends a random peer a `Digest` with the ids of all its items, even if it has none. If the receiver has items that the `Digest` does not list, it sends them back in a `Gossip`, however old they are. A peer may lack as many as 600 items. You may split a long answer, or send 100 items and leave the rest for the next `Digest`.',
-    'The tests use 5 or 25 nodes. Messages can be lost, delayed for minutes, duplicated and reordered, the network can be partitioned, and fewer than half of the nodes can crash. Within 30 s after the faults stop, every running node must deliver each item that a running node has delivered or was asked to broadcast. The tests never restart a node. In a live cluster, a restarted node may deliver items again.',
-    'The last test has 25 nodes and no faults, and every message takes 50 ms. After 2 s, random nodes receive 100 requests, one every 20 ms. The budget is 20 messages per broadcast. All messages between nodes count, from the first request until the last delivery, but for at least 3 s. The latency, from a request until the last node delivers it, must be at most 1,000 ms on average.',
-    'Your scores appear beside those of Quorate’s built-in gossip protocol (HyParView and Plumtree) under the same conditions. It forwards each item at once in a message of its own, so it does not meet the message budget.',
+    {
+      title: 'Spreading items',
+      items: [
+        'A client sends a `broadcast` request to any node. Its `id` and `value` form an item.',
+        "Every node, including that one, delivers each item exactly once with `node.output({ type: 'deliver', id, value })`.",
+        'Items travel, unchanged, only in `Gossip` messages. One message may carry up to 500 of them.',
+        'You decide when to push items, and to which peers.',
+      ],
+    },
+    {
+      title: 'Anti-entropy',
+      items: [
+        'Anti-entropy repairs what the pushes miss, and lets different implementations work together.',
+        'At least once per second, send a random peer a `Digest` with the ids of all your items, even if you have none.',
+        'If you have items that a `Digest` does not list, send them back in a `Gossip`, however old they are.',
+        'A peer may lack as many as 600 items. You may split a long answer, or send 100 items and leave the rest for the next `Digest`.',
+      ],
+    },
+    {
+      title: 'What the tests do',
+      items: [
+        'They use 5 or 25 nodes.',
+        'A value is any string, even an empty one. Two items may have the same value.',
+        'Messages can be lost, delayed for minutes, duplicated and reordered. The network can be partitioned.',
+        'Fewer than half of the nodes can crash, and none restarts. In a live cluster, a restarted node may deliver items again.',
+        'Within 30 s after the faults stop, every running node must deliver each item that a running node has delivered or was asked to broadcast.',
+        'The order of deliveries and the reply to the client are not checked.',
+      ],
+    },
+    {
+      title: 'The budget',
+      items: [
+        'The last test has 25 nodes and no faults, and every message takes 50 ms. After 2 s, random nodes receive 100 requests, one every 20 ms.',
+        'Messages: at most 20 per broadcast. All messages between nodes count, from the first request until the last delivery, but for at least 3 s.',
+        'Latency: at most 1,000 ms on average, from a request until the last node delivers it.',
+        'Your scores appear beside those of Quorate’s built-in gossip protocol (HyParView and Plumtree) under the same conditions. It forwards each item at once in a message of its own, so it exceeds the message budget.',
+      ],
+    },
   ],
   hints: [
     'Write delivery and anti-entropy first. They pass every test except the last.',

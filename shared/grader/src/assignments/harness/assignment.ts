@@ -19,12 +19,17 @@ export type AssignmentTest<F extends Formats = Formats> = {
   run(cluster: TestCluster<F>): void;
 };
 
+/** The paragraphs and titled lists that state what the tests require. */
+export type Statement = readonly (string | { readonly title: string; readonly items: readonly string[] })[];
+
 /** A milestone of an assignment. A student extends one file from stage to stage. */
 export type Stage = {
   readonly id: string;
   readonly title: string;
   /** What to write in this stage, in one paragraph. */
   readonly goal: string;
+  /** The requirements that this stage adds to the assignment's statement. */
+  readonly statement?: Statement;
 };
 
 /** What a student reads, in one language. Text may contain `code` in backticks. */
@@ -32,8 +37,8 @@ type AssignmentText = {
   readonly title: string;
   /** The goal, in one sentence. */
   readonly summary: string;
-  /** The paragraphs of the statement. The formats are displayed separately. */
-  readonly statement: readonly string[];
+  /** The requirements of all stages. The formats are displayed separately. */
+  readonly statement: Statement;
   /** Hints, from the least to the most revealing. */
   readonly hints: readonly string[];
   readonly stages?: readonly Stage[] | undefined;

@@ -2,14 +2,64 @@ export const paxos = {
   title: 'Single-decree Paxos',
   summary: 'Make the nodes agree on one value, although proposers compete and nodes crash.',
   statement: [
-    "Every node is a proposer, an acceptor and a learner. Clients send `propose` requests to any nodes, at any time. A value is any string, even an empty one. A node decides with `node.output({ type: 'decide', value })`, and may repeat that output. The reply to the client is not checked.",
-    'Agreement: all decisions have the same value. Validity: a client proposed that value. Termination: a node that receives a request decides, unless it crashes or has decided before. Without faults, every node decides.',
-    'Ballots are positive integers. With n nodes, `n1` owns the ballots 1, 1 + n, 1 + 2n and so on, `n2` owns 2, 2 + n and so on, and likewise for the others. A majority is more than half of all n nodes. A node’s own acceptor counts, and follows the same rules whether you send it messages or call it directly.',
-    'Phase 1: the proposer sends `Prepare` to all acceptors, with one of its own ballots that is higher than any it has used. Unless an acceptor has promised a higher ballot, it promises this one and replies with `Promise`. The field `accepted` is the proposal with the highest ballot that it has accepted, or `null`.',
-    'Phase 2: once a majority has promised this ballot, the proposer sends `Accept` to all acceptors. The value is that of the proposal with the highest ballot in those promises, or the client’s if they report none. A ballot never has two values. Unless an acceptor has promised a higher ballot, it promises this one, accepts the proposal and replies with `Accepted`.',
-    'Once a majority has accepted one ballot, its value is chosen. The proposer decides it and sends `Decided` to its peers, which decide it too. A node that has decided must still answer `Prepare` and `Accept`, either as before or with `Decided`.',
-    'An acceptor that rejects a `ballot` may answer with `Nack`, in which `promised` is the highest ballot that it has promised. Whether or not a `Nack` arrives, a proposer that has not decided starts again with a higher ballot after a random timeout, such as 150 to 300 ms.',
-    'The tests use 2 to 7 nodes. Messages normally take up to 15 ms, but can be lost, delayed, duplicated and reordered, and the network can be partitioned. Any node can crash and restart with only `node.durable`. Faults can last for minutes. After they stop, a majority is running and has 30 s to decide.',
+    'Every node is a proposer, an acceptor and a learner. Clients send `propose` requests to any nodes, at any time.',
+    {
+      title: 'Ballots and majorities',
+      items: [
+        'Ballots are positive integers. With n nodes, `n1` owns 1, 1 + n, 1 + 2n and so on, `n2` owns 2, 2 + n and so on, and likewise for the others.',
+        'A majority is more than half of all n nodes.',
+        'A node’s own acceptor counts. It follows the same rules whether you send it messages or call it directly.',
+      ],
+    },
+    {
+      title: 'Phase 1',
+      items: [
+        'The proposer sends `Prepare` to all acceptors, with one of its own ballots that is higher than any it has used.',
+        'Unless an acceptor has promised a higher ballot, it promises this one and replies with `Promise`.',
+        'The field `accepted` is the proposal with the highest ballot that the acceptor has accepted, or `null`.',
+      ],
+    },
+    {
+      title: 'Phase 2',
+      items: [
+        'Once a majority has promised this ballot, the proposer sends `Accept` to all acceptors.',
+        'The value is that of the proposal with the highest ballot in those promises, or the client’s if they report none. A ballot never has two values.',
+        'Unless an acceptor has promised a higher ballot, it promises this one, accepts the proposal and replies with `Accepted`.',
+      ],
+    },
+    {
+      title: 'Deciding',
+      items: [
+        'Once a majority has accepted one ballot, its value is chosen. The proposer decides it and sends `Decided` to its peers, which decide it too.',
+        "A node decides with `node.output({ type: 'decide', value })`, and may repeat that output.",
+        'A node that has decided must still answer `Prepare` and `Accept`, either as before or with `Decided`.',
+      ],
+    },
+    {
+      title: 'Retrying',
+      items: [
+        'An acceptor that rejects a `ballot` may answer with `Nack`. Its field `promised` is the highest ballot that the acceptor has promised.',
+        'A proposer that has not decided starts again with a higher ballot after a random timeout, such as 150 to 300 ms. It does so whether or not a `Nack` arrives.',
+      ],
+    },
+    {
+      title: 'What must hold',
+      items: [
+        'Agreement: all decisions have the same value.',
+        'Validity: a client proposed that value.',
+        'Termination: a node that receives a request decides, unless it crashes or has decided before. Without faults, every node decides.',
+      ],
+    },
+    {
+      title: 'What the tests do',
+      items: [
+        'They use 2 to 7 nodes. A value is any string, even an empty one.',
+        'Messages normally take up to 15 ms, but can be lost, delayed, duplicated and reordered. The network can be partitioned.',
+        'Any node can crash and restart with only `node.durable`.',
+        'Faults can last for minutes. After they stop, a majority is running and has 30 s to decide.',
+        'The reply to the client is not checked.',
+      ],
+    },
   ],
   hints: [
     'Write the acceptor first. It needs only `promised` and `accepted`. If the proposer also sends its messages to its own node, that node’s acceptor needs no special case.',

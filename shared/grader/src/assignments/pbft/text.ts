@@ -2,36 +2,172 @@ export const pbft = {
   title: 'PBFT',
   summary: 'Execute requests in the same order on all correct replicas, even if the primary is Byzantine.',
   statement: [
-    'Implement §4.2, §4.4 and §4.5.2 of “Practical Byzantine Fault Tolerance” (Castro and Liskov, 1999), without checkpoints. Of n replicas, up to `f = Math.floor((n - 1) / 3)` are Byzantine. A quorum is `q = Math.floor((n + f) / 2) + 1` replicas, which is the paper’s 2f + 1 if n = 3f + 1. The tests use 4, 5 and 7. Replicas start in view 0. The primary of view v is `"n" + (v % n + 1)`, and the others are backups.',
-    'Signatures: `node.sign(message)` returns a copy with `signer` and `signature`. `node.verify(message)` checks that signature, but not those of nested messages. Sign each of your messages, without extra fields, and send it to all other replicas. Byzantine replicas can send any message whose fields have the listed types, and relay those of others, so count distinct signers, including yourself, and not `from`. An invalid message must have no effect at all, even on later messages from its sender.',
-    'Messages can be delayed, reordered and duplicated, but are never lost. Keep those that arrive early, and take each step below within 50 ms of its becoming possible. Keep your state in `node.volatile`, in plain objects or maps: the tests never restart a replica.',
-    'Stage 1, requests: a replica that receives `submit` acts as the client. It sends a `Request` with that `id` and `operation`, and also handles it itself. A request is identified by `node.digest(request)` of the signed `Request`, because a Byzantine client can reuse any id. Backups may relay requests to the primary. In a live cluster, call `node.reply(id)` when you execute your own request. The tests do not check replies.',
-    'Stage 1, ordering: the primary gives each new request the next sequence number `seq`, from 1 up to the high watermark of 50, and sends `PrePrepare` without waiting for earlier requests. A backup accepts a `PrePrepare` for its current view that the view’s primary has signed, and sends `Prepare`. The primary sends no `Prepare`. A replica is prepared when it has that `PrePrepare` and matching `Prepare` messages (same `view`, `seq` and `digest`) from q − 1 backups. It then sends `Commit`.',
-    "Stage 1, execution: a number is committed at a prepared replica that has q matching `Commit` messages. You may also commit with those messages and the `PrePrepare` alone. Execute committed numbers in order, each once and without gaps, with `node.output({ type: 'executed', seq, operation })`.",
-    'Stage 1, conflicting votes: a Byzantine replica may sign two `Prepare` or two `Commit` messages with the same `view` and `seq` but different digests. Never count a vote for another digest. You may count that signer’s matching vote once, or ignore it: the tests accept both.',
-    'Stage 2: a `PrePrepare` is valid only if its view’s primary has signed it, `seq` is from 1 to 50, `request` is correctly signed or `null`, and `digest` is `node.digest(request)`. Accept at most one per view and number. Never count a `Prepare` of the view’s primary. If a committed request is `null` or was executed under an earlier number, output `operation: null` for this number.',
-    'Stage 3, leaving a view: a replica moves to view v by sending `ViewChange` for v, and then sends nothing new for lower views. For every number that it has ever prepared, executed or not, `prepared` holds the certificate from the highest such view. A certificate is a valid `PrePrepare` of a view below v, with at least q − 1 `Prepare` messages that all match it and are all correctly signed by different backups of that view. One invalid certificate makes the whole `ViewChange` invalid.',
-    'Stage 3, repeats: a certificate is invalid if it has two `Prepare` messages from one signer. Send only one certificate per number. You may accept or reject a `ViewChange` that has several valid certificates for one number, because the tests never send one. It is enough to keep each signer’s valid `ViewChange` for the highest view.',
-    'Stage 3, the new primary: when the primary of v has moved to v and has valid `ViewChange` messages for v from q replicas, it sends them in one `NewView` and enters v. `prePrepares` lists, in order, a signed `PrePrepare` of view v for each number from 1 to the highest in those certificates. Each has the request of that number’s certificate with the highest view, or `null` if there is none. The primary then continues from the next number, starting with the unexecuted requests that are not in that list.',
-    'Stage 3, entering a view: a `NewView` is valid if the primary of v has signed it, it has at least q `ViewChange` messages that are all valid, for v and from different signers, and `prePrepares` is valid and exactly as above. A backup then enters v, even without having sent `ViewChange`, unless it has already entered v or moved beyond it. All replicas prepare and commit `prePrepares` as usual, including executed numbers. Any other `PrePrepare`, `Prepare` or `Commit` of v waits until the replica has entered v and accepted that list.',
-    'Stage 3, when to send `ViewChange`: there are only two reasons. If your timer expires, move to the next view. If f + 1 other replicas have sent `ViewChange` for views above yours, move at once to the lowest of those views, or to the highest that f + 1 have reached. One timer with any name is enough. Stop it whenever you move.',
-    'Stage 3, the timer in a view that you have entered: it runs while any `Request` that you have received is unexecuted. Restart it only when you enter a view or execute the oldest of those requests. Stop it when none is left. A request that you have seen only inside a `PrePrepare` need not start the timer, but may: the tests accept both. The primary may do without this timer.',
-    'Stage 3, the timer between moving to v and entering v: start it when you first have `ViewChange` messages for v or higher from q replicas, including yourself. Nothing else starts or restarts it.',
-    'Stage 3, the timeout: the timer runs for T, which is initially between 500 and 2,000 ms. Double T whenever you send a `ViewChange`. Restore the initial value only when you execute a request that is neither `null` nor a repeat. Changing T does not affect a running timer.',
-    'In a live cluster, a replica that restarts or misses messages counts towards f. Without checkpoints, a `NewView` outgrows the size limit for messages after about 20 requests with 4 replicas, or 8 with 7. The tests stay below that limit.',
+    'Implement §4.2, §4.4 and §4.5.2 of “Practical Byzantine Fault Tolerance” (Castro and Liskov, 1999), without checkpoints.',
+    {
+      title: 'Replicas and views',
+      items: [
+        'Of n replicas, up to `f = Math.floor((n - 1) / 3)` are Byzantine.',
+        'A quorum is `q = Math.floor((n + f) / 2) + 1` replicas. That is the paper’s 2f + 1 if n = 3f + 1.',
+        'Replicas start in view 0. The primary of view v is `"n" + (v % n + 1)`, and the others are backups.',
+      ],
+    },
+    {
+      title: 'Messages and signatures',
+      items: [
+        'Sign each of your messages, without extra fields, and send it to all other replicas. `node.sign(message)` returns a copy with `signer` and `signature`.',
+        '`node.verify(message)` checks that signature, but not those of nested messages.',
+        'Count distinct signers, including yourself. Do not count by `from`.',
+        'An invalid message must have no effect at all, even on later messages from its sender.',
+        'Keep messages that arrive early. Take each step within 50 ms of its becoming possible.',
+      ],
+    },
+    {
+      title: 'What the tests do',
+      items: [
+        'They use 4, 5 and 7 replicas.',
+        'Byzantine replicas can send any message whose fields have the listed types, and relay those of others.',
+        'Messages can be delayed, reordered and duplicated, but are never lost.',
+        'No replica restarts, so keep your state in `node.volatile`, in plain objects or maps. In a live cluster, a replica that restarts or misses messages counts towards f.',
+      ],
+    },
   ],
   stages: {
     'normal-case': {
       title: 'The normal case',
-      goal: 'Order and execute requests in view 0, with `PrePrepare`, `Prepare` and `Commit`. The primary is correct, but backups may be Byzantine. You need no timers, and can skip the paragraphs for stages 2 and 3.',
+      goal: 'Order and execute requests in view 0, with `PrePrepare`, `Prepare` and `Commit`. The primary is correct, but backups may be Byzantine. You need no timers.',
+      statement: [
+        {
+          title: 'Requests',
+          items: [
+            'A replica that receives `submit` acts as the client. It sends a `Request` with that `id` and `operation`, and also handles it itself.',
+            'Identify a request by `node.digest(request)` of the signed `Request`, because a Byzantine client can reuse any id.',
+            'Backups may relay requests to the primary.',
+            'In a live cluster, call `node.reply(id)` when you execute your own request. The tests do not check replies.',
+          ],
+        },
+        {
+          title: 'Ordering',
+          items: [
+            'The primary gives each new request the next sequence number `seq`, from 1 up to the high watermark of 50. It sends `PrePrepare` without waiting for earlier requests.',
+            'A backup accepts a `PrePrepare` for its current view that the view’s primary has signed, and sends `Prepare`. The primary sends no `Prepare`.',
+            'A replica is prepared when it has that `PrePrepare` and matching `Prepare` messages (same `view`, `seq` and `digest`) from q − 1 backups. It then sends `Commit`.',
+          ],
+        },
+        {
+          title: 'Execution',
+          items: [
+            'A number is committed at a prepared replica that has q matching `Commit` messages. You may also commit with those messages and the `PrePrepare` alone.',
+            "Execute committed numbers in order, each once and without gaps, with `node.output({ type: 'executed', seq, operation })`.",
+          ],
+        },
+        {
+          title: 'Conflicting votes',
+          items: [
+            'A Byzantine replica may sign two `Prepare` or two `Commit` messages with the same `view` and `seq` but different digests.',
+            'Never count a vote for another digest.',
+            'You may count that signer’s matching vote once, or ignore it.',
+          ],
+        },
+      ],
     },
     equivocation: {
       title: 'A Byzantine primary',
       goal: 'Stay safe when the primary equivocates, forges requests or orders a request twice. The cluster may stop making progress, because it cannot replace the primary yet.',
+      statement: [
+        {
+          title: 'A valid `PrePrepare`',
+          items: [
+            'The primary of its view has signed it.',
+            '`seq` is from 1 to 50.',
+            '`request` is correctly signed, or `null`.',
+            '`digest` is `node.digest(request)`.',
+          ],
+        },
+        {
+          title: 'Rules',
+          items: [
+            'Accept only a valid `PrePrepare`, and at most one per view and number.',
+            'Never count a `Prepare` of the view’s primary.',
+            'If a committed request is `null` or was executed under an earlier number, output `operation: null` for this number.',
+          ],
+        },
+      ],
     },
     'view-change': {
       title: 'The view change',
       goal: 'Replace a faulty primary with `ViewChange` and `NewView`, so that every committed request keeps its sequence number. The new primary may be Byzantine too.',
+      statement: [
+        {
+          title: 'Leaving a view',
+          items: [
+            'A replica moves to view v by sending `ViewChange` for v. It then sends nothing new for lower views.',
+            'There are only two reasons to move. The first is that your timer expires: move to the next view.',
+            'The second is that f + 1 other replicas have sent `ViewChange` for views above yours. Move at once to the lowest of those views, or to the highest that f + 1 have reached.',
+            'It is enough to keep each signer’s valid `ViewChange` for the highest view.',
+          ],
+        },
+        {
+          title: 'Certificates in a `ViewChange` for v',
+          items: [
+            '`prepared` holds one certificate for every number that the replica has ever prepared, executed or not. It is the one from the highest such view.',
+            'A certificate is a valid `PrePrepare` of a view below v, with at least q − 1 `Prepare` messages.',
+            'They must all match it, and all be correctly signed by different backups of that view. Two from one signer make the certificate invalid.',
+            'One invalid certificate makes the whole `ViewChange` invalid.',
+            'You may accept or reject a `ViewChange` with several valid certificates for one number. The tests never send one.',
+          ],
+        },
+        {
+          title: 'The new primary',
+          items: [
+            'The primary of v waits until it has moved to v and has valid `ViewChange` messages for v from q replicas. It sends them in one `NewView`, and enters v.',
+            '`prePrepares` lists, in order, a signed `PrePrepare` of view v for each number from 1 to the highest in those certificates.',
+            'Each has the request of that number’s certificate with the highest view, or `null` if there is none.',
+            'The primary then continues from the next number, starting with the unexecuted requests that are not in that list.',
+          ],
+        },
+        {
+          title: 'A valid `NewView`',
+          items: [
+            'The primary of v has signed it.',
+            'It has at least q `ViewChange` messages. All are valid, for v and from different signers.',
+            '`prePrepares` is valid, and exactly as described above.',
+          ],
+        },
+        {
+          title: 'Entering a view',
+          items: [
+            'On a valid `NewView`, a backup enters v, unless it has already entered v or moved beyond it. It need not have sent `ViewChange`.',
+            'All replicas prepare and commit `prePrepares` as usual, including executed numbers.',
+            'Any other `PrePrepare`, `Prepare` or `Commit` of v waits until the replica has entered v and accepted that list.',
+          ],
+        },
+        {
+          title: 'The timer',
+          items: [
+            'One timer with any name is enough. Stop it whenever you move.',
+            'It runs for T, which is initially between 500 and 2,000 ms. Changing T does not affect a running timer.',
+            'Double T whenever you send a `ViewChange`.',
+            'Restore the initial T only when you execute a request that is neither `null` nor a repeat.',
+          ],
+        },
+        {
+          title: 'The timer between moving to v and entering v',
+          items: [
+            'Start it when you first have `ViewChange` messages for v or higher from q replicas, including yourself.',
+            'Nothing else starts or restarts it.',
+          ],
+        },
+        {
+          title: 'The timer in a view that you have entered',
+          items: [
+            'It runs while any `Request` that you have received is unexecuted. Stop it when none is left.',
+            'Restart it only when you enter a view or execute the oldest of those requests.',
+            'A request that you have seen only inside a `PrePrepare` may start the timer, but need not.',
+            'The primary may do without this timer.',
+          ],
+        },
+        'Without checkpoints, a `NewView` outgrows the size limit for messages after about 20 requests with 4 replicas, or 8 with 7. The tests stay below that limit.',
+      ],
     },
   },
   hints: [

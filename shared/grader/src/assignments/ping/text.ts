@@ -2,9 +2,23 @@ export const ping = {
   title: 'Ping',
   summary: 'Send a message to another node, and notify the client when it has answered.',
   statement: [
-    'Every node runs its own copy of your code. When a client sends a `ping` request, send a `Ping` with the request’s `id` to the node `request.to`, which may be the node itself.',
-    "A node that receives a `Ping` sends a `Pong` with the same `id` back. When the `Pong` arrives, answer the client with `node.reply(id, 'pong')`.",
-    'In this assignment, no message is lost and no node crashes. However, many pings can be under way at once, and messages can take any time and overtake each other.',
+    'Every node runs its own copy of your code.',
+    {
+      title: 'What to implement',
+      items: [
+        'When a client sends a `ping` request, send a `Ping` with the request’s `id` to the node `request.to`. That may be the node itself.',
+        'When a `Ping` arrives, send back a `Pong` with the same `id`.',
+        "When the `Pong` arrives, answer the client with `node.reply(id, 'pong')`.",
+      ],
+    },
+    {
+      title: 'What the tests do',
+      items: [
+        'No message is lost, and no node crashes.',
+        'Many pings can be under way at once.',
+        'Messages can take any time, and overtake each other.',
+      ],
+    },
   ],
   hints: [
     '`onMessage` receives both kinds of message. Look at `message.type` to distinguish them.',

@@ -2,12 +2,33 @@ export const raft = {
   title: 'Raft',
   summary: 'Replicate a linearizable key-value store, following Figure 2 of the Raft paper.',
   statement: [
-    'Elections work as in the leader election assignment, with only the timers `election` and `heartbeat`, and the same `leader` output. Choose each election timeout at random from 150 to 300 ms. `AppendEntries` serves as the heartbeat, every 50 ms, and a node votes only for a candidate whose log is at least as up to date as its own. A follower resets its election timer only when it grants a vote or receives `AppendEntries` from the current leader, even one that it rejects. A higher term alone must not reset it, except on a leader or candidate that steps down. Log indexes start at 1. Index 0 has term 0.',
-    'Answer every `AppendEntries` in the handler that receives it, even an outdated one. On success, `matchIndex` is `prevLogIndex + entries.length`; otherwise it is 0. Delete entries only if they conflict with the leader’s.',
-    'Stage 2, entries: the leader appends a client’s whole request, including its `id`, as an entry’s `command`. It may also append no-ops, whose command is `null`, and every node must accept them. Every node outputs `committed` for each entry that it applies, in index order. After a restart, it may start again from index 1.',
-    'Stage 2, replies: once a `put` has been applied, reply `{ ok: true }`. For a `get`, reply `{ ok: true, value }`, with `null` for a missing key. A key is a string, and a value is a string or a number, including `""` and `0`. A plain object is fine as the store. A `get` may bypass the log if it stays linearizable, even when messages are late and clocks jump: at least half of the nodes, counting the leader, must confirm its leadership after the `get` arrives, so a lease is not enough.',
-    'Stage 2, refusals: a node that is not the leader replies `{ ok: false }`. A leader that is deposed may leave its waiting requests unanswered, or reply `{ ok: false }` although they may still commit. Every other request needs an answer, and clients never retry one.',
-    'A cluster has 2 to 9 nodes. Once a majority is running without faults, new requests must succeed and the running nodes must catch up within 5 s, plus 0.2 s for each entry in the log. In the tests, a whole log fits in one message.',
+    {
+      title: 'Elections',
+      items: [
+        'Elections work as in the leader election assignment, with the same `leader` output. Use only the timers `election` and `heartbeat`.',
+        'Vote only for a candidate whose log is at least as up to date as your own.',
+        'Choose each election timeout at random from 150 to 300 ms.',
+        'A follower resets its election timer only when it grants a vote or receives `AppendEntries` from the current leader, even one that it rejects.',
+        'A higher term alone must not reset the timer, except on a leader or candidate that steps down.',
+      ],
+    },
+    {
+      title: '`AppendEntries`',
+      items: [
+        'It also serves as the heartbeat, every 50 ms.',
+        'Answer each one in the handler that receives it, even an outdated one.',
+        'On success, `matchIndex` is `prevLogIndex + entries.length`. Otherwise it is 0.',
+        'Log indexes start at 1. Index 0 has term 0.',
+        'Delete entries only if they conflict with the leader’s.',
+      ],
+    },
+    {
+      title: 'What the tests do',
+      items: [
+        'A cluster has 2 to 9 nodes, and a whole log fits in one message.',
+        'Once a majority is running without faults, new requests must succeed and the running nodes must catch up. They have 5 s, plus 0.2 s for each entry in the log.',
+      ],
+    },
   ],
   hints: [
     'Every sentence of Figure 2 matters. When a test fails, find the rule in the figure and compare it with your code.',
@@ -19,11 +40,39 @@ export const raft = {
   stages: {
     election: {
       title: 'Elect a leader',
-      goal: 'Elect a leader, and keep it in office with empty `AppendEntries` (§5.2). There are no client requests yet, so every log stays empty, and you can skip the paragraphs for stage 2.',
+      goal: 'Elect a leader, and keep it in office with empty `AppendEntries` (§5.2). There are no client requests yet, so every log stays empty.',
     },
     replication: {
       title: 'Replicate the log',
       goal: 'Append client requests to the log, replicate and commit them, and reply (§5.3). Nothing fails while clients send requests.',
+      statement: [
+        {
+          title: 'Entries',
+          items: [
+            'The leader appends a client’s whole request, including its `id`, as an entry’s `command`.',
+            'It may also append no-ops, whose command is `null`. Every node must accept them.',
+            'Every node outputs `committed` for each entry that it applies, in index order. After a restart, it may start again from index 1.',
+          ],
+        },
+        {
+          title: 'Replies',
+          items: [
+            'Once a `put` has been applied, reply `{ ok: true }`.',
+            'For a `get`, reply `{ ok: true, value }`, with `null` for a missing key.',
+            'A node that is not the leader replies `{ ok: false }`.',
+            'A deposed leader may leave its waiting requests unanswered, or reply `{ ok: false }` although they may still commit.',
+            'Every other request needs an answer. Clients never retry one.',
+          ],
+        },
+        {
+          title: 'The store',
+          items: [
+            'A key is a string. A value is a string or a number, including `""` and `0`. A plain object is fine as the store.',
+            'A `get` may bypass the log if it stays linearizable, even when messages are late and clocks jump.',
+            'In that case, at least half of the nodes, counting the leader, must confirm its leadership after the `get` arrives. A lease is not enough.',
+          ],
+        },
+      ],
     },
     safety: {
       title: 'Survive faults',

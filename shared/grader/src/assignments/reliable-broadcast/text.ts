@@ -2,10 +2,36 @@ export const reliableBroadcast = {
   title: 'Reliable broadcast',
   summary: 'Deliver each broadcast exactly once at every node, even if its sender crashes halfway.',
   statement: [
-    "A client sends a `broadcast` request to any node. Every node, including that one, delivers it by calling `node.output({ type: 'deliver', id, value })` with the request’s `id` and `value`. A value is any string, even an empty one, and two broadcasts may have the same value. The order of deliveries and the reply to the client are not checked.",
-    'Validity: if the node that received the request does not crash, every running node delivers the broadcast. Agreement: if one running node has delivered it, every running node does. No duplication: a node delivers each id at most once, even across restarts. Integrity: a node sends and delivers only broadcasts that it has received.',
-    'Send a broadcast to a peer as `Data`. Answer every `Data` from a peer, even a duplicate, with an `Ack` that has the same `id`. Retransmit the `Data`, at intervals between 20 ms and 1 s, until you know that the peer has it, however long that takes. Once every node has every broadcast, the messages must stop.',
-    'The tests use 2 to 11 nodes and up to 300 broadcasts, 70 of them at once. Messages normally take up to 15 ms, but can be lost, delayed for minutes, duplicated and reordered, and the network can be partitioned. Any node can crash and restart with only `node.durable`. Fewer than half of the nodes crash permanently. After the faults stop, the nodes have 10 s to finish.',
+    {
+      title: 'What to implement',
+      items: [
+        'A client sends a `broadcast` request to any node. Send the broadcast to a peer as `Data`.',
+        "Every node, including the first, delivers it with the request’s `id` and `value`: `node.output({ type: 'deliver', id, value })`.",
+        'Answer every `Data` from a peer, even a duplicate, with an `Ack` that has the same `id`.',
+        'Retransmit the `Data` until you know that the peer has it, however long that takes. Use intervals between 20 ms and 1 s.',
+        'Once every node has every broadcast, the messages must stop.',
+      ],
+    },
+    {
+      title: 'What must hold',
+      items: [
+        'Validity: if the node that received the request does not crash, every running node delivers the broadcast.',
+        'Agreement: if one running node has delivered it, every running node does.',
+        'No duplication: a node delivers each id at most once, even across restarts.',
+        'Integrity: a node sends and delivers only broadcasts that it has received.',
+      ],
+    },
+    {
+      title: 'What the tests do',
+      items: [
+        'They use 2 to 11 nodes and up to 300 broadcasts, 70 of them at once.',
+        'A value is any string, even an empty one. Two broadcasts may have the same value.',
+        'Messages normally take up to 15 ms, but can be lost, delayed for minutes, duplicated and reordered. The network can be partitioned.',
+        'Any node can crash and restart with only `node.durable`. Fewer than half of the nodes crash permanently.',
+        'After the faults stop, the nodes have 10 s to finish.',
+        'The order of deliveries and the reply to the client are not checked.',
+      ],
+    },
   ],
   hints: [
     'Treat a request and a `Data` alike: if the id is new, record it and deliver it.',
