@@ -83,7 +83,7 @@ export class TimeTravel {
 
   /**
    * Adds a batch of trace events, and the resulting view state, to the history.
-   * Returns null, unless events arrived out of order. In that case it returns a corrected clock and timeline.
+   * Returns null, unless events arrived out of order. In that case it returns a corrected clock, timeline and event log.
    * `backdatesCrashes` means that the trace dates the newly reported crashes better than `nowMs` does.
    */
   record(
@@ -92,7 +92,7 @@ export class TimeTravel {
     events: readonly TraceEvent[],
     nowMs: number,
     backdatesCrashes = false,
-  ): Pick<ViewState, 'clock' | 'narration'> | null {
+  ): Pick<ViewState, 'clock' | 'narration' | 'eventLog'> | null {
     if (this.#recording?.run !== run) return null;
     this.#clock = clock;
     const { recording } = this.#recording;
@@ -110,7 +110,8 @@ export class TimeTravel {
     // A newly opened projector view receives the history gradually, so recompute the state that it displays.
     if (shown !== null && this.#replay === null && this.finished.peek() === null)
       this.#show(localToClusterTime(bestClock, shown.localMs));
-    return { clock: bestClock, narration: recording.viewAt(bestClock, nowMs).narration };
+    const { narration, eventLog } = recording.viewAt(bestClock, nowMs);
+    return { clock: bestClock, narration, eventLog };
   }
 
   /** All recorded events of the displayed run. */

@@ -381,7 +381,7 @@ export class ViewStore {
     });
   }
 
-  #applyCorrection(run: RunId, correction: Pick<ViewState, 'clock' | 'narration'>): void {
+  #applyCorrection(run: RunId, correction: Pick<ViewState, 'clock' | 'narration' | 'eventLog'>): void {
     this.#view = { ...this.#view, ...correction };
     this.#views = new Map(this.#views).set(run, { view: this.#view, backlog: [] });
   }
