@@ -12,7 +12,7 @@ import { crashOrRestart, cutOrRestoreLinks } from '../inspector/actions.js';
 import { useClusterMembers } from '../members.js';
 import { StartingMembers } from '../picture/use-picture.js';
 import { useStores } from '../stores/index.js';
-import { getPresets } from '../stores/room.js';
+import { getCurrentGroup, getPresets } from '../stores/room.js';
 import { ActionButton } from './action.js';
 import { actionText } from './action.text.js';
 import { goToNow, isShowingNow, stepBack, typeCommand } from './run-actions.js';
@@ -40,7 +40,7 @@ export function ActionBar({ lastButton }: Props) {
     <section class="action-bar" aria-label={actionText.value.bar} tabIndex={-1} ref={bar}>
       {isNow ? (
         <>
-          <SubmitButtons />
+          {getCurrentGroup(stores.room)?.own !== false && <SubmitButtons />}
           <OwnFaultButtons lastButton={lastButton} />
         </>
       ) : (

@@ -197,7 +197,7 @@ export class CommandStore {
     if (!isRunActive(this.#cluster)) return text.notRunning;
     const { isMember, running } = this.#cluster.status.value;
     if (isMember) return running ? null : text.crashed;
-    return groupText.value.onlyWatches;
+    return groupText.value[canControl(this.#cluster) ? 'onlyControls' : 'onlyWatches'];
   }
 
   /** Sends a request, and passes its outcome to `settle` unless another run has started meanwhile. */

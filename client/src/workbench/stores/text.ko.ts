@@ -77,5 +77,6 @@ export const notices: typeof noticesText.value = {
 export const group: typeof groupText.value = {
   name: (n) => `그룹 ${n}`,
   pausedBy: (host) => `호스트(${host})가 모든 그룹을 일시정지했습니다.`,
+  onlyControls: '이 그룹에는 내 노드가 없습니다. 노드를 누르면 다운시키거나 재시작할 수 있습니다.',
   onlyWatches: '이 탭은 그룹에 속하지 않아 관람만 할 수 있습니다.',
 };

@@ -80,5 +80,6 @@ export const noticesText = defineText('notices', {
 export const groupText = defineText('group', {
   name: (n: number) => `Group ${n}`,
   pausedBy: (host: string) => `${host} has paused every group.`,
+  onlyControls: 'You have no node in this group. Select a node to crash or restart it.',
   onlyWatches: 'This tab is not in a group, so it can only watch.',
 });
