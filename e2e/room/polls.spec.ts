@@ -145,5 +145,5 @@ test('a late joiner sees that participation is recorded, and the record survives
   await press(page, 'Done');
   await page.reload();
   const csv = await readDownload(page, () => press(page, 'Save the class record'));
-  expect(csv).toMatch(/^\uFEFFdate,room,type,.*\n(.*"poll".*\n)+.*,"민지",1,1,0,0,false\n$/);
+  expect(csv).toMatch(/^\uFEFFdate,room,type,name,.*\n.*,"민지",1,1,0,0,false,+\n(.*"poll".*\n)+$/);
 });

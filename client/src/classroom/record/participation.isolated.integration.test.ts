@@ -4,6 +4,7 @@ import { returnWithoutStorage, startGroups } from '../../../testing/simulated-ro
 import { createSimulatedRoom, type SimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { RoomSignals } from '../../room/index.js';
 import { type Attendance, followAttendance, maxStudents, recordAttendance } from './attendance.js';
+import { recordPollResult } from './record-poll.js';
 import { formatRecords } from './save-record.js';
 
 const storage = new Map<string, string>();
@@ -25,7 +26,7 @@ function record(sim: SimulatedRoom) {
   followAttendance(signals)();
   const rows = formatRecords(info.code)
     .slice(1)
-    .map((row) => /,,"(.*)",(.*)/.exec(row) ?? []);
+    .map((row) => /"participation","(.*)",(.*\w),+$/.exec(row) ?? []);
   return Object.fromEntries(
     rows.map(([, name, totals]) => [sim.tabs.findIndex((tab) => tab.name === name), totals]),
   );
@@ -150,8 +151,8 @@ test('starts a record on each day without counting the previous day’s poll, an
   recordAttendance(answeredBy(['민지']));
   recordAttendance(answeredBy(['=1+1'], 2));
   expect(formatRecords('room').slice(1)).toEqual([
-    expect.stringMatching(/^"2026-03-02".*"민지",1,1,0,0,false$/),
-    expect.stringMatching(/^"2026-03-06".*"'=1\+1",1,1,0,0,false$/),
+    expect.stringMatching(/^"2026-03-02".*"민지",1,1,0,0,false,+$/),
+    expect.stringMatching(/^"2026-03-06".*"'=1\+1",1,1,0,0,false,+$/),
   ]);
 });
 
@@ -162,8 +163,8 @@ test('lists today’s students in today’s record, although the previous day’
   const today = { ...answeredBy(['Ada']), members: answeredBy(['Ada', 'Jun']).members, present: ['Jun'] };
   for (const attendance of [today, today]) recordAttendance(attendance);
   expect(formatRecords('room').slice(1)).toEqual([
-    expect.stringMatching(/^"2026-03-02".*"Ada",1,1,0,0,false$/),
-    expect.stringMatching(/^"2026-03-06".*"Jun",0,0,0,0,false$/),
+    expect.stringMatching(/^"2026-03-02".*"Ada",1,1,0,0,false,+$/),
+    expect.stringMatching(/^"2026-03-06".*"Jun",0,0,0,0,false,+$/),
   ]);
 });
 
@@ -171,7 +172,27 @@ test('merges the answers that a new key gave before its claim, and counts the cu
   for (const [i, names] of [['old'], ['Jun'], ['old', 'new']].entries())
     recordAttendance(answeredBy(names, i));
   recordAttendance({ ...answeredBy(['new'], 2), replaced: [{ node: 'old', by: 'new' }] });
-  expect(formatRecords('room').slice(2)).toEqual([expect.stringContaining('"new",2,3,')]);
+  expect(formatRecords('room').slice(1)).toEqual([
+    expect.stringContaining('"Jun",1,3,'),
+    expect.stringContaining('"new",2,3,'),
+  ]);
+});
+
+test('the file starts with the students in alphabetical order', () => {
+  const poll = {
+    serial: 1,
+    phase: 'revealed',
+    counts: { first: null, last: [2] },
+    correctChoice: 0,
+  } as const;
+  recordPollResult('room', poll, { question: 'Which?', choices: ['pizza'] });
+  recordAttendance(answeredBy(['Jun', 'Ada']));
+  expect(formatRecords('room').map((row) => row.split(',').slice(2, 4).join())).toEqual([
+    'type,name',
+    '"participation","Ada"',
+    '"participation","Jun"',
+    '"poll",',
+  ]);
 });
 
 test('limits the number of students', () => {

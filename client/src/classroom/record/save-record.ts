@@ -7,25 +7,27 @@ import { type ClassRecord, formatToday, listRecords, markSaved, type RecordedQue
 import { recordText } from './text.js';
 
 const columns = [
-  ...(['date', 'room', 'type', 'activity', 'title', 'round', 'group'] as const),
+  ...(['date', 'room', 'type'] as const),
+  ...(['name', 'polls', 'total_polls', 'labs', 'total_labs', 'doubtful'] as const),
+  ...(['activity', 'title', 'round', 'group'] as const),
   ...(['question', 'choice', 'correct', 'before_discussion', 'answers'] as const),
   ...(['run', 'outcome', 'solved'] as const),
-  ...(['name', 'polls', 'total_polls', 'labs', 'total_labs', 'doubtful'] as const),
 ];
 type Row = { readonly [Column in (typeof columns)[number]]?: string | number | boolean | null | undefined };
 
-/** Returns a row for each choice of each tally, each broken rule, each run and each student who took part. */
+/** Returns a row for each student who took part, and then for each choice of each tally, each broken rule and each run. */
 export function listRows(roomCode: string | undefined): readonly Row[] {
-  return listRecords(roomCode).flatMap((record) => {
-    const results = record.activities.flatMap(({ title, questions }, i) =>
-      questions.flatMap(listQuestionRows).map((row) => ({ activity: i + 1, title, ...row })),
-    );
-    return [...results, ...listStudentRows(record)].map((row) => ({
-      date: record.date,
-      room: record.roomCode,
-      ...row,
-    }));
-  });
+  return [listStudentRows, listResultRows].flatMap((list) =>
+    listRecords(roomCode).flatMap((record) =>
+      list(record).map((row) => ({ date: record.date, room: record.roomCode, ...row })),
+    ),
+  );
+}
+
+function listResultRows({ activities }: ClassRecord): Row[] {
+  return activities.flatMap(({ title, questions }, i) =>
+    questions.flatMap(listQuestionRows).map((row) => ({ activity: i + 1, title, ...row })),
+  );
 }
 
 function listQuestionRows({
@@ -71,7 +73,9 @@ function listQuestionRows({
 }
 
 function listStudentRows({ participation }: ClassRecord): Row[] {
-  return participation.students.map(({ name, polls, labs, isDoubtful }) => ({
+  // The order of arrival would suggest who sat together.
+  const students = participation.students.toSorted((a, b) => a.name.localeCompare(b.name));
+  return students.map(({ name, polls, labs, isDoubtful }) => ({
     type: 'participation',
     name,
     polls,
