@@ -154,8 +154,9 @@ test('students choose their table, and the projector follows the teacher to the 
   await teacher.getByRole('dialog').getByRole('button', { name: 'End the activity' }).click();
   await expect(latecomer.getByRole('heading')).toHaveText('You are in Group 5.');
   await expect(projector.getByRole('heading', { name: 'Scan to join' })).toBeVisible();
-  // No group has finished the first round, so its answer was hidden until the end.
+  // No group has finished the first round, so its answer is still hidden.
   await press(teacher, 'Compare results');
+  await press(teacher, 'Reveal the answer');
   await expect(projector.locator('.class-prediction')).toHaveText([
     /hold an election\. 0$/,
     /0$/,
@@ -216,5 +217,38 @@ test('the projector shows a run’s final picture after the activity has ended @
   await expect(projector.getByRole('main')).toContainText(
     /A new leader took over.*Node \d timed out, became a candidate/,
   );
+  await expect(projector.getByRole('main')).not.toContainText(/Ada|Group 1/);
+});
+
+test('the teacher visits a group without a quorum, and shows its picture afterwards @full', async ({
+  context,
+  server,
+}) => {
+  const { teacher: host, group } = await openLab(context, server.url, 'crash-raft', 3);
+  const teacher = host.page;
+  const { page: projector } = await openTab(context, `${server.url}/?room=${await host.code()}&watch=1`);
+  await group.startRound();
+  await group.untilGoal('elect');
+  for (const page of group.openPages.slice(0, 2)) await press(page, 'Crash');
+  await expect(teacher.locator('.group-row.stuck')).toContainText('No quorum', { timeout: 60_000 });
+  await teacher.getByRole('button', { name: 'Group 1' }).click();
+  await expect(teacher.locator('.action-bar')).toHaveText(
+    'You have no node in this group. Select a node to crash or restart it.',
+  );
+  await teacher.locator('.nodes-picture').getByRole('button', { name: /^Ada/ }).click();
+  await expect(teacher.getByRole('button', { name: 'Restart Ada' })).toBeEnabled();
+  await teacher.keyboard.press('Escape');
+
+  await press(teacher, 'End the activity');
+  await teacher.getByRole('dialog').getByRole('button', { name: 'End the activity' }).click();
+  await press(teacher, 'Compare results');
+  await press(teacher, 'Reveal the answer');
+  await expect(projector.locator('.group-results')).toHaveText('1 groupNot finished: no quorum');
+  await expect(teacher.locator('.group-results')).toHaveText(
+    'Group 1– Not finished: no quorumShow the picture',
+  );
+  await press(teacher, 'Show the picture');
+  await expect(projector.getByRole('heading', { level: 1 })).toHaveText('Not finished: no quorum');
+  await expect(projector.locator('.final-picture')).toContainText(/crashed.*crashed/);
   await expect(projector.getByRole('main')).not.toContainText(/Ada|Group 1/);
 });

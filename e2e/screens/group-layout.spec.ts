@@ -18,7 +18,7 @@ async function checkLayout(page: Page, items: string): Promise<void> {
   expect(await findSeriousAxeViolations(page)).toEqual([]);
   await page.keyboard.press('w');
   await expect(page.locator('html')).toHaveClass(/projected/);
-  await expect(page.locator('.group-row.stuck, .member-prediction')).toHaveCount(0);
+  await expect(page.locator('.group-row.stuck, .group-run')).toHaveCount(0);
   await expect(page.locator(items).last()).toBeInViewport({ ratio: 0.95 });
   expect([...(await findSmallText(page, true)), ...(await findObscuredText(page))]).toEqual([]);
   await page.keyboard.press('w');

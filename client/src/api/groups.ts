@@ -152,7 +152,7 @@ export type GroupReport = {
   readonly run: GroupRunReport | null;
   readonly lab: LabProgress | null;
   readonly lesson: GroupLessonProgress | null;
-  /** At a lab's result, the nodes and logs as the reporting page drew them. Only the screens decode it. */
+  /** At a lab's result or while its run lacks a quorum, the nodes and logs as the reporting page drew them. Only the screens decode it. */
   readonly picture: string | null;
   readonly answers: readonly AnswerTally[];
   /** For how long each condition has held, in real ms. Null if it does not hold. */

@@ -65,9 +65,9 @@ export class RoomSignals {
     this.followed?.trace.setScope(shown);
   }
 
-  /** Sets the picture that this tab reports to the teacher at a lab's result. */
-  setReportedPicture(picture: string | null): void {
-    if (this.followed !== null) this.followed.groupReports.picture = picture;
+  /** Sets the picture that this tab reports to the teacher in one phase of a lab's round. */
+  setReportedPicture(phase: 'play' | 'result', picture: string | null): void {
+    if (this.followed !== null) this.followed.groupReports.pictures[phase] = picture;
   }
 
   /** Starts updating the signals from `room`. `api` must already be attached to the same room. */

@@ -198,7 +198,7 @@ class HostileMemberFuzzer {
     const [verdict = ''] = Object.keys(round?.verdicts ?? {});
     const play = async (): Promise<void> => {
       await quorate.groups.answer('predict/1', round?.answer ?? '');
-      room.groupReports.picture = 'picture';
+      room.groupReports.pictures.result = 'picture';
       const revision = (quorate.room().group?.lab?.revision ?? 0) + 1;
       await quorate.groups.setLab({
         ...initialProgress,

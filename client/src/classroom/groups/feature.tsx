@@ -30,6 +30,7 @@ import { ActivityPanel } from './lobby/ActivityPanel.js';
 import { GroupLabsCard, GroupLobby } from './lobby/GroupLobby.js';
 import { SeatingPanel } from './lobby/SeatingPanel.js';
 import { EndActivityDialog, MoveGroupsDialog } from './overview/dialogs.js';
+import { needsQuorum } from './overview/group-status.js';
 import { followStuckGroups, Overview } from './overview/Overview.js';
 import { PictureReporter } from './results/FinalPicture.js';
 import { ResultsPage } from './results/ResultsPage.js';
@@ -72,7 +73,10 @@ export const groups: Feature = {
     background: (stores) => {
       if (isSupervising(stores)) return <Supervision />;
       const lab = isStudyGroup(stores.room) ? null : getCurrentGroup(stores.room)?.lab;
-      return lab?.phase === 'result' && lab.run !== null && <PictureReporter key={lab.attemptId} />;
+      const activity = getAssignment(stores.room)?.activity;
+      if (!lab || lab.run === null || activity === undefined) return false;
+      if (lab.phase === 'result') return <PictureReporter key={lab.attemptId} phase="result" />;
+      return needsQuorum(activity, { lab }) && <PictureReporter key={lab.attemptId} phase="play" />;
     },
     menuItems: ({ room }) =>
       getCurrentGroup(room)?.own === true ? (

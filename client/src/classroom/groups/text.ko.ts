@@ -177,6 +177,7 @@ export const groupStatus: typeof groupStatusText.value = {
 
 export const groupResults: typeof groupResultsText.value = {
   showPicture: '그림 보여 주기',
+  noQuorum: '다운되거나 연결이 끊긴 노드가 너무 많아서, 남은 노드만으로는 정족수를 채울 수 없었습니다.',
   malformedPicture: '이 그림은 표시할 수 없습니다.',
   doubtful: '내보낸 학생이 있던 그룹이라 결과가 정확하지 않을 수 있습니다',
   predictions: '전체 예측',

@@ -176,6 +176,7 @@ export const groupStatusText = defineText('groupStatus', {
 
 export const groupResultsText = defineText('groupResults', {
   showPicture: 'Show the picture',
+  noQuorum: 'Too many nodes were down or partitioned, so the others could not form a quorum.',
   malformedPicture: 'This picture cannot be displayed.',
   doubtful: 'Doubtful: a member was removed',
   predictions: 'Predictions of the class',

@@ -44,8 +44,8 @@ export type GroupReportsDependencies = RoomServices & {
 export class GroupReports {
   /** Returns the state of this tab's group. The API provides it, because it has the nodes' observed states. */
   buildReport: () => { readonly report: GroupReport; readonly fingerprint: string } | null = () => null;
-  /** The `picture` of this tab's reports. The screens provide it. */
-  picture: string | null = null;
+  /** The `picture` of this tab's reports in each phase of a lab's round. The screens provide them. */
+  readonly pictures: { play: string | null; result: string | null } = { play: null, result: null };
   readonly #context: GroupReportsDependencies;
   readonly #received = new Map<number, Received>();
   /** The fingerprint of the report that each teacher last received from this tab. */

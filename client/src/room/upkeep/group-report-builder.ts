@@ -43,16 +43,19 @@ export class GroupReportBuilder {
       const name = spareNames[findSpare(document, id)?.slot ?? -1];
       return name === undefined ? [] : { id, name, availability: room.getAvailability(id) };
     });
-    const progress = {
-      lab: group.lab,
-      lesson: group.lesson,
-      picture: group.lab?.phase === 'result' ? room.groupReports.picture : null,
-      answers: tallyAnswers(group.answers),
-    };
     const durationsMs = {
       ...this.#measureStalls(run, group.lab?.goal),
       noRun: this.#measure('noRun', run === null, groupWork?.assignment),
       call: this.#measure('call', group.isCalling, group.number),
+    };
+    const { pictures } = room.groupReports;
+    // A picture of a secret run would disclose this node's role.
+    const isStuck = group.lab?.phase === 'play' && durationsMs.noQuorum !== null && !isRunSecret(entry);
+    const progress = {
+      lab: group.lab,
+      lesson: group.lesson,
+      picture: group.lab?.phase === 'result' ? pictures.result : isStuck ? pictures.play : null,
+      answers: tallyAnswers(group.answers),
     };
     const state = { members, spares, run, ...progress };
     const onsets = [...this.#onsets].map(([condition, { atMs }]) => [condition, atMs]);

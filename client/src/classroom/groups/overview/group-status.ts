@@ -130,7 +130,7 @@ function findObstacle(context: Context): GroupStatus | null {
 }
 
 /** Returns whether the group is at a lab's goal that it cannot reach without a quorum. */
-export function needsQuorum(activity: GroupActivity, { lab: progress }: GroupReport): boolean {
+export function needsQuorum(activity: GroupActivity, { lab: progress }: Pick<GroupReport, 'lab'>): boolean {
   const lab = findAssignedLab(activity);
   if (lab === undefined || progress?.phase !== 'play' || isAwaitingPlayers(lab, progress)) return false;
   return (findGoal(lab, progress)?.needsQuorum ?? getRound(lab, progress).needsQuorum) !== undefined;

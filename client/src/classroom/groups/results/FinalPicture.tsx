@@ -23,26 +23,30 @@ import { getPicture } from '../../../workbench/picture/use-picture.js';
 import { getRunProtocol } from '../../../workbench/run-protocol.js';
 import { recordText } from '../../record/text.js';
 
-/** Time for the last trace events before a verdict to reach this page, in real ms. */
-const traceDelayMs = 1_000;
+/** Time between two pictures, in real ms. At a result, it lets the last trace events reach this page. */
+const intervalsMs = { play: 3_000, result: 1_000 };
 
-/** Adds the picture at a lab's result to this tab's reports. Renders nothing. */
-export function PictureReporter() {
+/**
+ * Provides the pictures for this tab's reports: the first one at a lab's result, and the latest one during play.
+ * Renders nothing.
+ */
+export function PictureReporter({ phase }: { readonly phase: keyof typeof intervalsMs }) {
   const stores = useStores();
   useEffect(() => {
     const { room, viewStore } = stores;
     const timer = setInterval(() => {
-      if (document.hidden || viewStore.past.shown.value !== null) return;
-      clearInterval(timer);
+      if (document.hidden || viewStore.past.shown.value !== null)
+        return room?.setReportedPicture(phase, null);
+      if (phase === 'result') clearInterval(timer);
       const [assignment, progress] = [getAssignment(room), getCurrentGroup(room)?.lab];
       const lab = assignment && findAssignedLab(assignment.activity);
-      if (lab && progress) room?.setReportedPicture(encodePicture(stores, lab, progress));
-    }, traceDelayMs);
+      if (lab && progress) room?.setReportedPicture(phase, encodePicture(stores, lab, progress));
+    }, intervalsMs[phase]);
     return () => {
       clearInterval(timer);
-      room?.setReportedPicture(null);
+      room?.setReportedPicture(phase, null);
     };
-  }, [stores]);
+  }, [stores, phase]);
   return null;
 }
 
@@ -100,8 +104,9 @@ const NodeSchema = v.object({
 const ArrowSchema = v.object({ from: v.string(), to: v.string(), label: optionalText, tone });
 /** The verdict, nodes, messages and logs of a run. It has no names, because the class discusses only the run. */
 const PictureSchema = v.object({
-  summary: v.string(),
-  explanation: v.string(),
+  /** A run that has no verdict, because it lacks a quorum, has neither text. */
+  summary: optionalText,
+  explanation: optionalText,
   heading: v.string(),
   columns: v.pipe(v.array(v.string()), v.maxLength(maxColumns)),
   nodes: v.pipe(v.array(NodeSchema), v.minLength(1), v.maxLength(maxGroupMembers)),
@@ -119,7 +124,7 @@ function encodePicture(stores: Stores, lab: Lab, progress: LabProgress): string 
   );
   const outcome = findOutcome(lab, progress);
   // No time passes in a round by hand, so the messages of all its steps would be drawn together.
-  const recent = getRound(lab, progress).Result === undefined ? drawNodes().arrows : [];
+  const recent = outcome && getRound(lab, progress).Result === undefined ? drawNodes().arrows : [];
   const arrows = recent.filter(
     ({ fate, label }) => fate === 'delivered' && !actors.some(({ name }) => label?.includes(name)),
   );
@@ -162,8 +167,8 @@ function decodePicture(encoded: string) {
     .filter(({ from, to }) => from !== to && isDrawn(from) && isDrawn(to))
     .map((arrow, i) => ({ ...arrow, id: String(i), fate: 'delivered' as const }));
   return {
-    summary,
-    explanation,
+    summary: summary ?? recordText.value.unfinished(true),
+    explanation: explanation ?? groupResultsText.value.noQuorum,
     nodes: cluster({ actors, arrows }),
     logs: clusterLogs({ rows, heading, columns }),
   };

@@ -1,5 +1,4 @@
 import { useLayoutEffect } from 'preact/hooks';
-import { getChoiceLetter } from '../../../activities/lesson/step-text.js';
 import { Button } from '../../../ui/Button.js';
 import { Tabs } from '../../../ui/Tabs.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
@@ -14,7 +13,7 @@ import { showOverview } from '../actions.js';
 import { describeActivity } from '../activity.js';
 import { showGroupPage } from '../group-page.js';
 import { groupResultsText, groupsText } from '../text.js';
-import { countTotals, findComparedActivity, isReached, listGroupNumbers } from './comparison.js';
+import { countTotals, findComparedActivity, isAnswerKnown, isLab, listGroupNumbers } from './comparison.js';
 import { isQuestionClosed } from './results.js';
 import { type Slide, SlidePage } from './Slide.js';
 import './group-results.css';
@@ -22,7 +21,7 @@ import './group-results.css';
 /** Number of rules that fit on the projector. */
 const maxProjectedRules = 3;
 
-/** Compares the groups' predictions and outcomes for one question of the class record, during the activity or after it. */
+/** Shows the class's predictions and the groups' outcomes for one question of the class record, during the activity or after it. */
 export function ResultsPage({ page }: { readonly page: ResultsChoice }) {
   const stores = useStores();
   const { room, navigation } = stores;
@@ -34,7 +33,7 @@ export function ResultsPage({ page }: { readonly page: ResultsChoice }) {
   // The class may play the remaining rounds another day.
   const isOver =
     running === undefined
-      ? question !== undefined && isReached(question)
+      ? activity !== undefined && question !== undefined && isAnswerKnown(activity, question)
       : isQuestionClosed(running, getGroups(room), round);
   const isHidden = !isOver && !page.isRevealed;
   const title = activity?.title ?? (running && describeActivity(running).title);
@@ -76,17 +75,13 @@ export function ResultsPage({ page }: { readonly page: ResultsChoice }) {
   if (activity === undefined || question === undefined) return <SlidePage slide={full} controls={controls} />;
   return (
     <SlidePage slide={full} controls={controls} tabs={<QuestionTabs activity={activity} round={round} />}>
-      <ul class="group-results" aria-label={text.byGroup}>
-        {listGroupNumbers(activity).map((number) => (
-          <GroupCard
-            key={number}
-            number={number}
-            question={question}
-            correct={correct}
-            isLab={isLab(activity)}
-          />
-        ))}
-      </ul>
+      {isLab(activity) && (
+        <ul class="group-results" aria-label={text.byGroup}>
+          {listGroupNumbers(activity).map((number) => (
+            <GroupCard key={number} number={number} question={question} isHidden={isHidden} />
+          ))}
+        </ul>
+      )}
     </SlidePage>
   );
 }
@@ -104,11 +99,6 @@ function useProjection(slide: Slide): void {
     },
     [navigation],
   );
-}
-
-/** A record from version 2.1 does not name its lab, but only a lab has runs. */
-function isLab({ lab, questions }: RecordedActivity): boolean {
-  return lab !== null || questions.some(({ runs }) => runs.length > 0);
 }
 
 function getLabel(activity: RecordedActivity, { round }: RecordedQuestion): string {
@@ -133,32 +123,21 @@ function QuestionTabs({ activity, round }: { readonly activity: RecordedActivity
 type CardProps = {
   readonly number: number;
   readonly question: RecordedQuestion;
-  /** Null while the answer is hidden. */
-  readonly correct: number | null;
-  readonly isLab: boolean;
+  /** Whether the question's answer is hidden. */
+  readonly isHidden: boolean;
 };
 
-/** Shows a group's predictions and, in a lab, its runs. */
-function GroupCard({ number, question, correct, isLab }: CardProps) {
+/** Shows a group's runs. It omits the predictions, because those of a small group would identify its members' answers. */
+function GroupCard({ number, question, isHidden }: CardProps) {
   const stores = useStores();
   const text = groupResultsText.value;
-  const counts = question.tallies.find(({ group }) => group === number)?.last ?? [];
-  const predictions = counts.flatMap((count, choice) => Array.from({ length: count }, () => choice));
   const runs = question.runs.filter(({ group }) => group === number);
   // An outcome would disclose a hidden answer.
-  const shown = correct === null ? [] : runs;
+  const shown = isHidden ? [] : runs;
   return (
     <li class="panel">
       <h2>{groupText.value.name(number)}</h2>
-      <p class="member-predictions">
-        {predictions.length === 0 && '–'}
-        {predictions.map((choice, i) => (
-          <span key={i} class={choice === correct ? 'member-prediction is-correct' : 'member-prediction'}>
-            {getChoiceLetter(choice)}
-          </span>
-        ))}
-      </p>
-      {isLab && shown.length === 0 && (
+      {shown.length === 0 && (
         <p class="muted">{runs.some(({ outcome }) => outcome !== null) ? text.hasOutcome : text.noOutcome}</p>
       )}
       {shown.map(({ outcome, lacksQuorum, picture, isDoubtful }, i) => (

@@ -3,6 +3,7 @@ import type { RoomSignals } from '../../../room/index.js';
 import { getAssignment, getRoomInfo } from '../../../workbench/stores/room.js';
 import { getCurriculum } from '../../curriculum.js';
 import { listRecords, type RecordedActivity, type RecordedQuestion } from '../../record/record.js';
+import { recordText } from '../../record/text.js';
 import { describeLabRound } from './results.js';
 
 /** Returns what the class record has about the groups' current activity or, if they have none, their latest. */
@@ -51,9 +52,14 @@ export function listGroupNumbers({ seats, questions }: RecordedActivity): readon
   return [...new Set(entries.flatMap(({ group }) => group ?? []))].sort((a, b) => a - b);
 }
 
-/** Returns whether any group has answered a question or played its round. */
-export function isReached({ tallies, runs }: RecordedQuestion): boolean {
-  return tallies.length > 0 || runs.length > 0;
+/** A record from version 2.1 does not name its lab, but only a lab has runs. */
+export function isLab({ lab, questions }: RecordedActivity): boolean {
+  return lab !== null || questions.some(({ runs }) => runs.length > 0);
+}
+
+/** Returns whether any group has solved a lab's round, which shows it the answer, or has answered a lesson's question. */
+export function isAnswerKnown(activity: RecordedActivity, { tallies, runs }: RecordedQuestion): boolean {
+  return isLab(activity) ? runs.some(({ outcome }) => outcome?.isSolved) : tallies.length > 0;
 }
 
 /** Returns the whole class's totals for a question. It names no group. `correct` is null while the answer is hidden. */
@@ -61,11 +67,12 @@ export function countTotals(
   { choices, replies, tallies, mistakes, runs }: RecordedQuestion,
   correct: number | null,
 ) {
-  const outcomes = [...new Set(runs.map(({ group }) => group))].flatMap((group) => {
-    const own = runs.flatMap((run) => (run.group === group && run.outcome) || []);
+  const outcomes = [...new Set(runs.map(({ group }) => group))].map((group) => {
+    const own = runs.filter((run) => run.group === group);
+    const finished = own.flatMap(({ outcome }) => outcome ?? []);
     // As in the lab, an unsuccessful replay leaves a round solved.
-    const outcome = own.findLast(({ isSolved }) => isSolved) ?? own.at(-1);
-    return outcome === undefined ? [] : { label: outcome.summary, count: 1 };
+    const outcome = finished.findLast(({ isSolved }) => isSolved) ?? finished.at(-1);
+    return { label: outcome?.summary ?? recordText.value.unfinished(own.at(-1)?.lacksQuorum), count: 1 };
   });
   return {
     choices: choices.map((label, i) => ({

@@ -16,7 +16,7 @@ import { setCurriculum } from '../../curriculum.js';
 import { followPolls } from '../../polls/record-polls.js';
 import { followAttendance } from '../../record/attendance.js';
 import { listRows } from '../../record/save-record.js';
-import { countTotals, findComparedActivity, isReached, listGroupNumbers } from './comparison.js';
+import { countTotals, findComparedActivity, isAnswerKnown, listGroupNumbers } from './comparison.js';
 import { followGroupResults, maxPictureChars, maxRuns } from './record-results.js';
 import { loadQuestions } from './results.js';
 
@@ -51,6 +51,12 @@ function startRecording({ host }: SimulatedRoom): void {
   const signals = new RoomSignals(host.quorate);
   signals.follow(host.room);
   for (const follow of [followAttendance, followGroupResults, followPolls]) onTestFinished(follow(signals));
+}
+
+function findActivity({ host }: SimulatedRoom) {
+  const signals = new RoomSignals(host.quorate);
+  signals.info.value = host.quorate.room();
+  return findComparedActivity(signals);
 }
 
 function readRows(type: string) {
@@ -121,35 +127,30 @@ test('a hidden page records unsuccessful runs without names, and keeps them thro
 test('the comparison outlasts its activity, the groups and a poll, until the next activity replaces it', async () => {
   const { sim, apply, report, predict } = await startClass();
   const { groups, polls } = sim.host.quorate;
-  const find = () => {
-    const signals = new RoomSignals(sim.host.quorate);
-    signals.info.value = sim.host.quorate.room();
-    return findComparedActivity(signals);
-  };
   for (const tab of [1, 3]) await predict(tab);
   await report(1, { attemptId: 1, ...toResult(true) });
   await report(1, { attemptId: 2, ...toResult(false), verdicts: toResult(true).verdicts ?? [] });
   await apply(groups.merge());
   await apply(polls.open({ topic: 'own', about: ['Lunch?'], choices: ['Yes', 'No'] }));
   await apply(sim.tab(1).quorate.polls.answer(0));
-  const ended = find() ?? expect.fail('the comparison is gone');
+  const ended = findActivity(sim) ?? expect.fail('the comparison is gone');
   const question = ended.questions[round - 1] ?? expect.fail('the round is missing');
   const { choices, outcomes } = countTotals(question, question.correctChoice);
   expect(listGroupNumbers(ended)).toEqual([1, 2]);
   expect(choices.filter(({ count }) => count > 0)).toMatchObject([{ count: 2, isCorrect: true }]);
-  expect(ended.questions.filter(isReached)).toEqual([question]);
+  expect(ended.questions.filter((each) => isAnswerKnown(ended, each))).toEqual([question]);
   expect(choices.map(({ reply }) => reply)).toEqual(choices.map(() => expect.stringMatching(/^[^[\]]+$/)));
   expect(countTotals(question, null).choices.filter(({ reply }) => reply !== '')).toEqual([]);
   const solved = definition.text().verdicts[toResult(true).verdict ?? ''];
   expect(outcomes).toEqual([{ label: solved?.summary, count: 1 }]);
   await startGroups(sim, 4, { kind: 'lab', id: 'crash-raft' });
-  expect(find()).toBeUndefined();
+  expect(findActivity(sim)).toBeUndefined();
   await apply(sim.tab(1).quorate.groups.answer('predict/1', 'any'));
   await apply(groups.stop());
-  expect(find()?.lab).toBe('crash-raft');
+  expect(findActivity(sim)?.lab).toBe('crash-raft');
 });
 
-test('records that an unfinished run lacked a quorum, unless the group regained it', async () => {
+test('records that an unfinished run lacked a quorum, and its latest picture, unless the group regained it', async () => {
   const sim = createSimulatedRoom(4, 1, { isFast: true });
   startRecording(sim);
   await sim.waitFor(sim.host.quorate.groups.split(4));
@@ -162,8 +163,20 @@ test('records that an unfinished run lacked a quorum, unless the group regained 
     await sim.advanceWithPromises(5_000);
     return readRows('run').map(({ outcome }) => outcome);
   };
+  const draw = async (picture: string | null) => {
+    for (const tab of sim.tabs.slice(1)) tab.room.groupReports.pictures.play = picture;
+    await sim.advanceWithPromises(2_000);
+    return findActivity(sim)?.questions[0]?.runs[0]?.picture;
+  };
+  expect(await draw('healthy')).toBeNull();
   expect(await readAfter(({ quorate }) => quorate.crash())).toEqual(['Not finished: no quorum']);
+  expect([await draw('stuck'), await draw(null), await draw('later')]).toEqual(['stuck', 'stuck', 'later']);
+  const activity = findActivity(sim) ?? expect.fail('the comparison is missing');
+  const question = activity.questions[0] ?? expect.fail('the round is missing');
+  expect(countTotals(question, 0).outcomes).toEqual([{ label: 'Not finished: no quorum', count: 1 }]);
+  expect(isAnswerKnown(activity, question)).toBe(false);
   expect(await readAfter(({ quorate }) => quorate.restart())).not.toContain('Not finished: no quorum');
+  expect(await draw('recovered')).toBeNull();
 });
 
 test('records the verdicts that the groups reached while the teacher’s tab was closed', async () => {
@@ -260,9 +273,9 @@ test('the polls and answers of a free cluster that the teacher has opened change
 
 test('a group’s pictures take only its own share of the storage', async () => {
   const { sim, report } = await startClass();
-  sim.tab(1).room.groupReports.picture = 'honest';
+  sim.tab(1).room.groupReports.pictures.result = 'honest';
   await report(1, toResult(true));
-  sim.tab(3).room.groupReports.picture = '\u0000'.repeat(maxPictureLength);
+  sim.tab(3).room.groupReports.pictures.result = '\u0000'.repeat(maxPictureLength);
   const before = [...storage.values()].join().length;
   for (const attemptId of [1, 2, 3]) await report(3, { attemptId, ...toResult(true) });
   const stored = [...storage.values()].join();

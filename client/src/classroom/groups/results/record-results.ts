@@ -55,14 +55,15 @@ function readReports({ code, groupWork }: ClassInfo, groups: readonly GroupInfo[
 
 function findCurrentRun(activity: GroupActivity, lab: Lab, { number, report }: GroupInfo): CurrentRun | null {
   if (report?.lab?.phase !== 'play' && report?.lab?.phase !== 'result') return null;
-  const { round, attemptId } = report.lab;
+  const { round, attemptId, phase } = report.lab;
+  const lacksQuorum = report.durationsMs.noQuorum !== null && needsQuorum(activity, report);
   return {
     group: number,
     round,
     attemptId,
     outcome: findOutcome(lab, report.lab) ?? null,
-    lacksQuorum: report.durationsMs.noQuorum !== null && needsQuorum(activity, report),
-    picture: report.picture,
+    lacksQuorum,
+    picture: phase === 'result' || lacksQuorum ? report.picture : null,
   };
 }
 
@@ -136,9 +137,11 @@ function recordRun(
   const own = runs.filter((run) => run.group === group);
   const run = own.find((each) => each.attemptId === attemptId);
   if (run !== undefined) {
+    // A picture without a quorum lasts until the next one, or until the group continues. That of a result is final.
+    if (run.outcome === null) run.picture = picture ?? (lacksQuorum ? run.picture : null);
+    else if (outcome !== null) run.picture ??= picture;
     run.outcome ??= toStored(outcome);
     run.lacksQuorum = lacksQuorum;
-    run.picture ??= picture;
   } else if (own.length < maxRuns || isNewVerdict(own, outcome))
     runs.push({ group, attemptId, outcome: toStored(outcome), lacksQuorum, picture, isDoubtful: false });
 }
@@ -152,8 +155,9 @@ function recordMissedVerdict(
   const own = runs.filter((run) => run.group === group);
   if (!isNewVerdict(own, outcome) || current?.outcome?.verdict === outcome?.verdict) return;
   const last = own.at(-1);
-  if (last?.outcome === null && last.attemptId !== current?.attemptId) last.outcome = toStored(outcome);
-  else runs.push({ group, attemptId: null, outcome: toStored(outcome), picture: null, isDoubtful: false });
+  const missed = { outcome: toStored(outcome), picture: null };
+  if (last?.outcome === null && last.attemptId !== current?.attemptId) Object.assign(last, missed);
+  else runs.push({ group, attemptId: null, ...missed, isDoubtful: false });
 }
 
 function isNewVerdict(runs: readonly RecordedRun[], outcome: RecordedRun['outcome']): boolean {
