@@ -98,7 +98,10 @@ function findHiddenTeaching(): string[] {
   const first = document.querySelector(controls)
     ? [isUnread ? '.lesson-step > :is(.prediction-feedback, .step-body):first-child' : controls]
     : ['.prediction-feedback', '.step-body:first-child', '.lesson-buttons:not(:empty)'];
-  const ending = document.querySelector('.takeaway[open]') && ['.takeaway', '.lesson-buttons:not(:empty)'];
+  const ending = document.querySelector('.takeaway[open]') && [
+    '.experiment-control :is(button, input)',
+    '.takeaway',
+  ];
   const problems = listHidden(...scene, ...(ending ?? first)).map((part) => `${part} is out of view`);
   if ((document.querySelector(controls)?.getBoundingClientRect().top ?? 0) > innerHeight - 20)
     problems.push('nothing shows that a control follows the text');

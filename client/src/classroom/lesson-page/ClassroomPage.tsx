@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ExperimentSession } from '../../activities/lesson/experiment-session.js';
 import { PlaygroundLink, Takeaway } from '../../activities/lesson/views/Ending.js';
 import { ExperimentView, TrialList } from '../../activities/lesson/views/ExperimentView.js';
-import { LessonLayout, useIsUpright } from '../../activities/lesson/views/LessonLayout.js';
+import { LessonLayout } from '../../activities/lesson/views/LessonLayout.js';
 import {
   LessonHeading,
   StepBody,
@@ -105,8 +105,6 @@ function TabLesson({ lesson }: Props) {
   const isOutdated = isTextOutdated(lesson);
   const text = scene && (isOutdated ? { body: classroomText.value.playingNext } : getText(scene));
   const isLive = scene !== undefined && experiment === null && !isReviewing(lesson);
-  const isUpright = useIsUpright();
-  const trials = experiment !== null && <TrialList {...{ experiment, controls }} />;
   const isWatching = isLive && !isTeacher(room) && !isPollOpen(lesson) && !isLastStep(lesson);
   return (
     <LessonLayout
@@ -119,7 +117,7 @@ function TabLesson({ lesson }: Props) {
           {experiment !== null && controls === null && lesson.group === undefined && (
             <p class="muted">{classroomText.value.teacherChooses}</p>
           )}
-          {isUpright && trials}
+          {experiment !== null && <TrialList {...{ experiment, controls }} />}
           {isWatching && <OwnNodeHint lesson={isOutdated ? { ...lesson, scene: undefined } : lesson} />}
           {isLastStep(shown) && <ConclusionFooter lesson={lesson} />}
         </>
@@ -144,9 +142,7 @@ function TabLesson({ lesson }: Props) {
       ) : (
         <LessonPoll lesson={shown} />
       )}
-      {experiment !== null && (
-        <ExperimentView {...{ experiment, controls }}>{!isUpright && trials}</ExperimentView>
-      )}
+      {experiment !== null && <ExperimentView {...{ experiment, controls }} />}
       {/* Only those who may skip the experiment can read ahead. */}
       {experiment !== null && (experiment.isTried || controls !== null) && (
         <Takeaway lesson={entry.lesson} isOpen={experiment.isTried} />

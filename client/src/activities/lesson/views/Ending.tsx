@@ -2,6 +2,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { formatRoute } from '../../../ui/platform/routes.js';
 import { scrollIntoView } from '../../../ui/platform/scroll-into-view.js';
 import { useCluster } from '../../../workbench/stores/index.js';
+import { keepFormulasTogether } from '../../glossary/terms.js';
 import type { Lesson } from '../lesson.js';
 import { getTakeaway } from '../step-text.js';
 import { playerText } from '../text.js';
@@ -25,7 +26,7 @@ export function Takeaway({ lesson, isOpen }: { readonly lesson: Lesson; readonly
     <details ref={ref} class="takeaway" open={isOpen}>
       <summary>{playerText.value.takeaway}</summary>
       <p>
-        <ColouredSentence text={getTakeaway(lesson, wording)} />
+        <ColouredSentence text={keepFormulasTogether(getTakeaway(lesson, wording))} />
       </p>
     </details>
   );

@@ -99,11 +99,9 @@ function chooseScrollTop(isPlaying: boolean, isUnread: boolean): number {
   const control = '.step-question:enabled, .experiment-control';
   if (isUnread || document.querySelector(control) === null || (isPlaying && !isPinned)) return start;
   const aboveControl = measure(control, 'top') - (isPinned ? sceneBottom : 0);
-  // The takeaway and the way onward take the place of the experiment's instructions.
-  if (isPinned && document.querySelector('.takeaway[open]') !== null) {
-    const bottom = Math.max(measure('.takeaway', 'bottom'), measure('.lesson-buttons', 'bottom'));
-    return Math.max(aboveControl, bottom - innerHeight);
-  }
+  // The takeaway takes the place of the experiment's instructions. The control stays, for the next trial.
+  if (isPinned && document.querySelector('.takeaway[open]') !== null)
+    return Math.max(aboveControl, measure('.takeaway', 'bottom') - innerHeight);
   const end = document.querySelector('.takeaway:not([open])') === null ? '.lesson-step' : '.experiment';
   const isAnswered = document.querySelector('.step-question:enabled [aria-pressed="true"]') !== null;
   // Until the reader has answered, the text above a question matters more than the poll's status below it.

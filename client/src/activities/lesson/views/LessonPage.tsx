@@ -56,7 +56,6 @@ export function LessonPage({ session, actions, nextLink }: PageProps) {
     skip: () => experiment?.skip(),
   };
   const { player } = experiment ?? session;
-  const trials = experiment !== null && <TrialList {...{ experiment, controls }} />;
   const heading = <LessonHeading entry={entry} step={scenes.length} />;
   return (
     <>
@@ -74,7 +73,7 @@ export function LessonPage({ session, actions, nextLink }: PageProps) {
         after={
           experiment !== null && (
             <>
-              {isUpright && trials}
+              <TrialList {...{ experiment, controls }} />
               <Sources entry={entry} />
             </>
           )
@@ -105,7 +104,7 @@ export function LessonPage({ session, actions, nextLink }: PageProps) {
           />
         ) : (
           <>
-            <ExperimentView {...{ experiment, controls }}>{!isUpright && trials}</ExperimentView>
+            <ExperimentView {...{ experiment, controls }} />
             <Takeaway lesson={lesson} isOpen={experiment.isTried} />
           </>
         )}
