@@ -32,7 +32,7 @@ const paxosTraceRules: TraceRules = {
 
 /** Converts a note about a step of a ballot to a timeline event. Returns null if the timeline omits that step. */
 function toTimelineEvent(
-  { events }: Narration,
+  { events, nodeTable }: Narration,
   { node, code, data }: Extract<TraceEvent, { readonly type: 'note' }>,
   when: EventTime,
 ): TimelineEvent | null {
@@ -42,8 +42,10 @@ function toTimelineEvent(
     case 'ballot-begun':
       return { ...when, kind: 'prepare', node, epoch };
     case 'value-free':
-    case 'value-bound':
-      return { ...when, kind: 'proposes', node, epoch, value, isBound: code === 'value-bound' };
+    case 'value-bound': {
+      const isOwn = data['by'] === node || nodeTable.get(node)?.observation?.detail['wanted'] === value;
+      return { ...when, kind: 'proposes', node, epoch, value, isBound: code === 'value-bound' && !isOwn };
+    }
     case 'chosen':
       // Every learner emits this note. Keep only the first.
       return events.some(({ kind }) => kind === 'chosen')

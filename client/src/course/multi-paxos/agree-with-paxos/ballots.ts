@@ -63,7 +63,7 @@ export const chooseValue = defineRound<PaxosFacts>({
   needsQuorum: true,
   async setUp(stage, players) {
     await start(stage, players, 100);
-    return {};
+    return { first: takeNodes(1, players)[0] };
   },
   goals: { propose: { check: (context) => checkChosen(context, 'chosen'), remark: remarkOnCutProposer } },
   finish,

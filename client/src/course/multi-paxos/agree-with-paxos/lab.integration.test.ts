@@ -4,7 +4,10 @@ import { playSoloRound } from '../../../../testing/labs/solo-lab.js';
 import type { VirtualPlayers } from '../../../../testing/labs/virtual-players.js';
 import type { Round } from '../../../activities/lab/lab.js';
 import { clearBreakpoints } from '../../../activities/lab/round-parts.js';
-import { changeChosenValue, duel } from './ballots.js';
+import { applyEventsToViewState } from '../../../cluster/state/view-state/reduce.js';
+import { emptyViewState } from '../../../cluster/state/view-state/state.js';
+import { getProtocolView } from '../../../protocols/registry.js';
+import { changeChosenValue, chooseValue, duel } from './ballots.js';
 import { agreeWithPaxos } from './lab.js';
 import { staleRead } from './stale-read.js';
 
@@ -18,15 +21,48 @@ async function play(round: Round, verdict: string, script: RoundScript<VirtualPl
   return result.facts;
 }
 
+it('gives the first proposal to one player', () =>
+  play(chooseValue, 'chosen', async (group) => {
+    const { facts, players } = await group.untilGoal('propose');
+    expect(facts['first']).toBe(players[0]);
+    expect(chooseValue.text().goals['propose']?.(facts).turns).toHaveProperty('first');
+    await group.submit(String(players[0]), 'pizza');
+  }));
+
 describe('duelling proposers', () => {
-  async function outbid(group: VirtualPlayers) {
+  async function outbid(group: VirtualPlayers, rivalValue = 'tea') {
     const [first] = await findRoles(group, 'propose', 'first');
     await group.submit(first, 'pizza');
     const [rival] = await findRoles(group, 'outbid', 'rival');
-    await group.submit(rival, 'tea');
+    await group.submit(rival, rivalValue);
     await group.untilGoal('retake');
     return [first, rival] as const;
   }
+
+  it.each([
+    ['tea', [false, true, false]],
+    ['pizza', [false, false, false]],
+  ])(
+    'are said to adopt only a value that is not their own, if the rival wants %s',
+    async (value, expected) => {
+      await play(duel, 'chosen', async (group) => {
+        const [first] = await outbid(group, value);
+        for (const move of ['sendAccept', 'sendPrepare']) await group.press(first, move);
+        await group.untilGoal('choose');
+        const { stage } = group.driverOf().context;
+        const batch = { run: stage.status.run, events: stage.events(), nowMs: 0, hasSharedClock: true };
+        const { narration } = applyEventsToViewState(
+          getProtocolView('paxos').trace,
+          emptyViewState(null),
+          batch,
+        );
+        expect(narration.events.flatMap((each) => (each.kind === 'proposes' ? each.isBound : []))).toEqual(
+          expected,
+        );
+        await group.press(first, 'sendAccept');
+      });
+    },
+  );
 
   it('outbid each other for as long as the group likes', async () => {
     const facts = await play(duel, 'chosen', async (group) => {

@@ -32,6 +32,9 @@ describe('Recover ZAB', () => {
       await group.submit(second, 'soup');
     });
     expect(facts).toMatchObject({ firstValue: 'pizza', value: 'soup' });
+    expect(orderWrites.text().verdicts['ordered']?.explain(facts)).toMatch(
+      /pizza got \S+ \(1,\s1\).*soup got \(1,\s3\)/,
+    );
   });
 
   it('elects the follower with the proposal, even after a restart and a partition', async () => {

@@ -32,7 +32,7 @@ import { text } from './text.js';
 
 export type ZabFacts = NamedFacts<
   'pizza' | 'path' | 'first' | 'firstValue' | 'node' | 'value' | 'leader' | 'oldLeader' | 'follower',
-  'index' | 'epoch' | 'oldEpoch'
+  'index' | 'epoch' | 'oldEpoch' | 'counter' | 'firstCounter'
 >;
 
 type Context = RoundContext<ZabFacts>;
@@ -52,12 +52,15 @@ async function start(stage: Stage, players: readonly NodeId[], retryMs: number):
 /* Ordering two writes */
 
 /** Returns the committed writes in the order of their zxids. */
-function listWrites({ history }: Context) {
-  return history
+function listWrites(context: Context) {
+  const epochStarts = listStates(context).flatMap(({ logEpochs }) => logEpochs);
+  return context.history
     .listCommitted()
-    .flatMap(({ text: command, author, index }) => {
+    .flatMap(({ text: command, author, index, epoch }) => {
       const [, path, value = ''] = /^put (\/\S+) (.+)/.exec(command) ?? [];
-      return author === null || path === undefined ? [] : { author, index, path, value };
+      const [firstIndex] = epochStarts.find(([, each]) => each === epoch) ?? [];
+      if (author === null || path === undefined || firstIndex === undefined) return [];
+      return { author, index, path, value, epoch, counter: index - firstIndex + 1 };
     })
     .sort((a, b) => a.index - b.index);
 }
@@ -70,15 +73,22 @@ export const orderWrites = defineRound<ZabFacts>({
   writePath: '/menu/lunch',
   async setUp(stage, players) {
     await start(stage, players, 250);
-    return {};
+    return { first: takeNodes(1, players)[0] };
   },
   goals: {
     write: {
       check: (context) => {
         const [write] = listWrites(context);
         if (write === undefined) return false;
-        const { author: first, value: firstValue, index, path } = write;
-        return { facts: { first, firstValue, index, path } };
+        const {
+          author: first,
+          value: firstValue,
+          index,
+          path,
+          epoch: oldEpoch,
+          counter: firstCounter,
+        } = write;
+        return { facts: { first, firstValue, index, path, oldEpoch, firstCounter } };
       },
     },
     overwrite: {
@@ -95,7 +105,9 @@ export const orderWrites = defineRound<ZabFacts>({
         const write = listWrites(context).find(
           ({ author, index, path }) => path === facts.path && author !== facts.first && index > facts.index,
         );
-        return write !== undefined && { facts: { node: write.author, value: write.value } };
+        if (write === undefined) return false;
+        const { author: node, value, epoch, counter } = write;
+        return { facts: { node, value, epoch, counter } };
       },
     },
   },
