@@ -72,7 +72,7 @@ test.each([
   ['zab', ['PROPOSAL #1, tea', '1/3', 'ACK #1, tea', 'COMMIT #1, tea', '(1, 1) tea']],
   ['pbft', ['PRE-PREPARE #1, tea', 'PREPARE #1, tea', '1/3 PREPAREs', 'COMMIT #1, tea', '1/4 COMMITs']],
   ['paxos', ['Prepare 1', 'Promise 1', '1/3 promises', 'Accept 1, tea', 'Accepted 1, tea']],
-  ['gossip', ['Gossip, tea', 'sent tea', 'lacks tea', 'delivered tea']],
+  ['gossip', ['Gossip, tea', 'sender of tea', 'lacks tea', 'delivered tea']],
   ['reliable', ['Broadcast, tea']],
   ['best-effort', ['Broadcast, tea']],
 ])(

@@ -97,7 +97,7 @@ test('broadcast protocols: the UI labels each node by whether it has delivered t
   stores.commands.sendMessage('pizza');
   await waitForHeadline(/^Some links are cut\. “pizza” can’t reach [^,]+ and [^,]+\./);
   const labels = getPicture(stores).actors.map(({ role }) => role?.text);
-  expect(labels.sort()).toEqual(['delivered pizza', 'lacks pizza', 'lacks pizza', 'sent pizza']);
+  expect(labels.sort()).toEqual(['delivered pizza', 'lacks pizza', 'lacks pizza', 'sender of pizza']);
   expect(getLobbyText(stores).counts(4, 1, 0)).toBe('4 core nodes, 1 other node');
 });
 

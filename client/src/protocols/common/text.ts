@@ -119,7 +119,7 @@ export const labelsText = defineText('figureLabels', {
   lacks: (sequence: number) => `waits for #${sequence}`,
   holdsLease: 'holds the lease',
   grantedLease: 'granted a lease',
-  sender: (value: string) => `sent ${value}`,
+  sender: (value: string) => `sender of ${value}`,
   delivered: (value: string) => `delivered ${value}`,
   notDelivered: (value: string) => `lacks ${value}`,
   relayed: (value: string, by: string) => `${value} via ${by}`,
