@@ -5,6 +5,7 @@ import { labTimeoutMs, type RoomPlayers, startRoomLab } from '../../testing/labs
 import { playSoloRound } from '../../testing/labs/solo-lab.js';
 import type { VirtualPlayers } from '../../testing/labs/virtual-players.js';
 import { createSimulatedRoom } from '../../testing/simulated-room/simulated-room.js';
+import { stripTerms } from '../activities/glossary/terms.js';
 import { agreeWithPaxos } from './multi-paxos/agree-with-paxos/lab.js';
 import { breakPbft } from './pbft/break-pbft/lab.js';
 import { crashRaft } from './raft/crash-raft/lab.js';
@@ -104,6 +105,15 @@ describe.each([
     playSoloRound(lab, { round }, async (group) => {
       await group.decideByHand();
       expect(listAnswers(group)).toEqual(answers);
+    }));
+
+  it('offers each decision’s rule as its hint, and puts no value beside a status', () =>
+    playSoloRound(lab, { round }, async (group) => {
+      await group.decideByHand();
+      for (const { task } of group.decisions) {
+        expect(lab.rounds[round - 1]?.listRules?.()).toContain(stripTerms(task.hint ?? ''));
+        expect(task.picture.nodes.filter(({ status, value }) => status?.text && value)).toEqual([]);
+      }
     }));
 
   it.each(isFull ? [2, 3, 4, 5, 6] : [2, 6])(

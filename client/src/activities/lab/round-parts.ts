@@ -11,7 +11,7 @@ import type { LabMove, RoundContext } from './lab.js';
  * which suits a set-up or a remark. A goal's condition needs the `RunHistory`.
  */
 
-/** At this speed a message takes half a second, and an election timeout three to six seconds. */
+/** At this speed a message takes half a second, and a default election timeout three to six seconds. */
 export const labSpeed = 1 / 20;
 
 /** Maximum duration of each shortcut in a set-up, in real ms. The set-up then continues at `labSpeed`. */

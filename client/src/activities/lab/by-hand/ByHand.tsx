@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { Button } from '../../../ui/Button.js';
+import { Menu } from '../../../ui/Menu.js';
 import { NoticeArea } from '../../../ui/Notice.js';
 import { ClusterScene } from '../../../workbench/ClusterView.js';
 import {
@@ -191,6 +192,11 @@ function TaskScreen({ view, task, index, waiting, finish }: TaskProps) {
             )}
           </div>
           <div class="lab-slots">
+            {task.hint !== undefined && (
+              <Menu title={labsText.value.hint}>
+                <TextWithTerms text={task.hint} />
+              </Menu>
+            )}
             <Button
               kind="main"
               disabledReason={isComplete && feedback?.isCorrect !== false ? null : text.chooseFirst}

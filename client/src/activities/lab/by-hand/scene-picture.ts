@@ -111,15 +111,16 @@ export class ScenePicture<State> {
       const report = { ...newNodeView(alias, 1), observation };
       const { value, isTentative, role, epoch } = figure.describeNode(report, run);
       // The figure's own status counts towards the node's next quorum, which is rarely the one that the step is about.
-      const status = {
-        text: script.describeStatus?.(script.readState(observation), alias, run.nameOf) ?? '',
-      };
+      const status = isResult
+        ? undefined
+        : { text: script.describeStatus?.(script.readState(observation), alias, run.nameOf) ?? '' };
       return {
-        ...{ ...actor, value, isTentative },
+        ...{ ...actor, status, isTentative },
+        // A value beside the status would read as its subject. The log has the value too.
+        value: status?.text ? undefined : value,
         tone: findValueTone(value),
         isLeader: isLeader(alias, observation) && !figure.isLeaderless,
         role: { text: [role, epoch].filter(Boolean).join(', ') },
-        status: isResult ? undefined : status,
         log: figure.getLog(report, run),
       };
     });

@@ -19,7 +19,7 @@ export type Decision = {
   readonly choices: { readonly [id: string]: string };
   /** The right choice. Derive it from the turn, so that it is what the node really did. */
   readonly answer: string;
-  /** Shown after a wrong choice. */
+  /** Shown after a wrong choice, and as the hint. */
   readonly rule: string;
   /** Shown after the right choice. */
   readonly reason: string;
@@ -53,7 +53,7 @@ export type Script<State> = {
   readState(observation: Observation): State;
   /** Returns the command that the leader of an epoch proposes at an index or a sequence number, if there is a log. */
   getCommand?(index: number, epoch: number): string;
-  /** Returns a line for a node's card, if a decision depends on something that the protocol's figure omits. */
+  /** Returns a line for a node's card, if a decision depends on something that the protocol's figure omits. It replaces the card's value. */
   describeStatus?(state: State, node: Alias, nameOf: NameOf): string | undefined;
   /** Returns what the protocol's figure lacks about a message, or undefined if it is neither recorded nor drawn. */
   describeMessage(message: Message): MessageNotes | undefined;

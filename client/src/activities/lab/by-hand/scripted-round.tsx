@@ -111,6 +111,7 @@ function readScene<State>(script: Script<State>, facts: ScriptFacts, nameOf: Vie
     return {
       sentence,
       question,
+      hint: rule,
       picture: picture.drawBefore([turn], turn.node),
       choices,
       getFeedback: (choice) =>

@@ -25,6 +25,8 @@ export type Task = Situation & {
   /** Private lines in small print, which a neighbour cannot read at a glance. */
   readonly note?: string;
   readonly question: string;
+  /** The rule behind the Hint button. In a secret round, it must be the same for every role. */
+  readonly hint?: string;
   /** The labels of the buttons, of which the player picks one. Without any, the player only reads. */
   readonly choices: { readonly [id: string]: string };
   getFeedback?(choice: string): Feedback;

@@ -66,6 +66,7 @@ export function createPhaseStep(phase: ManualPhase): StepByHand<Context> {
       question: isSender
         ? secret.question(phaseNames[phase])
         : secret[phase === 'Prepare' ? 'guessVote' : 'guessProposal'],
+      hint: secret.rules[phase],
       choices: Object.fromEntries(choices.map(({ label }, i) => [i, label])),
       getFeedback(choice) {
         const isRight = choices[Number(choice)]?.requests.every((request) => request === vote);

@@ -184,8 +184,8 @@ export const raftByHand = defineRound({
     options: { leaderNoOp: 'on-demand' },
     readState,
     getCommand,
-    describeStatus: ({ vote }, _node, nameOf) =>
-      typeof vote === 'string' ? text.value.votedFor(nameOf(vote)) : text.value.notVoted,
+    describeStatus: ({ term, vote }, _node, nameOf) =>
+      text.value.vote(term, typeof vote === 'string' ? nameOf(vote) : undefined),
     describeMessage({ info: { kind, entries, answer, summary } }) {
       const read = (field: string) => Number(summary[field]);
       return {

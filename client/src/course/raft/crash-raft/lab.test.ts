@@ -28,6 +28,15 @@ describe('Crash Raft', () => {
     expect(facts['leader']).not.toBe(facts['oldLeader']);
   });
 
+  it('rarely splits the vote of three survivors, all of whose votes a candidate needs', async () => {
+    let failedTerms = 0;
+    for (let seed = 1; seed <= 12; seed++) {
+      const { facts } = await playSoloRound(crashRaft, { playerCount: 4, seed }, solve(1));
+      failedTerms += Number(facts['term']) - Number(facts['oldTerm']) - 1;
+    }
+    expect(failedTerms).toBeLessThanOrEqual(4);
+  });
+
   it('submits its first command in the language of the room’s buttons, not of the page', async () => {
     reserveValueTones(() => ['피자', '녹차']);
     onTestFinished(() => reserveValueTones(() => undefined));

@@ -29,8 +29,14 @@ export type RaftFacts = NamedFacts<
 
 type Context = RoundContext<RaftFacts>;
 
+/**
+ * In slow motion, a message takes a sixth of Raft's usual range of timeouts, which splits up to half of the elections.
+ * This range is three times as wide.
+ */
+const electionTimeoutMaxMs = 600;
+
 async function setUp(stage: Stage, players: readonly NodeId[]) {
-  const leader = await startWithLeader(stage, players);
+  const leader = await startWithLeader(stage, players, { electionTimeoutMaxMs });
   const count = players.length;
   const majority = Math.floor(count / 2) + 1;
   return { leader, count, majority, tolerated: count - majority };

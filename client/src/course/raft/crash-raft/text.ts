@@ -1,8 +1,7 @@
 import { defineText } from '../../../ui/text/language.js';
 
 export const text = defineText('crashRaftLab', {
-  votedFor: (name: string) => `voted for ${name}`,
-  notVoted: 'has not voted',
+  vote: (term: number, name: string | undefined) => `term ${term} vote: ${name ?? 'none'}`,
   lastEntry: (index: number, term: number) => `last entry #${index}, t${term}`,
   previousEntry: (index: number, term: number) => `after #${index}, t${term}`,
   timeOut: 'Time out now',
