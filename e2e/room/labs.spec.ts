@@ -4,7 +4,7 @@ import { findRoles } from '../../client/testing/labs/players.js';
 import { getSolution, solutions } from '../../client/testing/labs/solutions.js';
 import { test } from '../support/live.js';
 import { expectBelowLogs, replayOutcome } from '../support/screens/cluster-view.js';
-import { locateOwnRow, openLab } from '../support/screens/labs.js';
+import { decideByHand, locateOwnRow, openLab } from '../support/screens/labs.js';
 
 test.use({ viewport: { width: 390, height: 664 } });
 
@@ -28,6 +28,8 @@ test('a group closes its leader’s tab, and that member comes back to the resul
   const [leader, follower] = await findRoles(group, 'elect', 'leader');
   await expect(group.pageOf(leader).locator('.logs-picture')).toBeInViewport({ ratio: 1 });
   await expect(group.pageOf(leader).locator('.action-bar')).toBeInViewport({ ratio: 1 });
+  await expect(group.pageOf(leader).locator('.logs-picture')).toContainText('pizza');
+  await expect(group.pageOf(leader).locator('.logs-picture')).not.toContainText('matchIndex');
   await getSolution('crash-raft', 1)(group);
   await context.addInitScript(() => {
     new MutationObserver(() => {
@@ -93,6 +95,29 @@ test('a lab that is taller than the window scrolls, and its footer does not cove
   await expect(page.locator('.action-bar')).toBeVisible();
   await page.evaluate(() => scrollTo(0, 0));
   await expectBelowLogs(page.locator('.cluster-view > footer'));
+});
+
+test('a round by hand has hints, a result with its logs below the nodes, and a mark once it is solved', async ({
+  page,
+  server,
+}) => {
+  const url = `${server.url}/playground/?lab=crash-raft&round=2`;
+  await page.goto(url);
+  for (const name of [/The number of committed entries$/, 'Start round'])
+    await page.getByRole('button', { name }).click();
+  await expect(page.locator('.cluster-stage')).toContainText('term 2 vote:');
+  await page.getByText('Hint', { exact: true }).click();
+  await expect(page.getByText('A node refuses a candidate whose log is behind')).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Escape');
+  await decideByHand([page]);
+  await expect(page.locator('.lab-choice')).toHaveCount(2);
+  expect(await page.locator('.cluster-stage').boundingBox()).toMatchObject({ width: 390 });
+
+  await page.goto(url);
+  await expect(page.getByText('This round is already solved.')).toBeVisible();
+  await page.getByText('Skip solved rounds').click();
+  await page.getByRole('button', { name: 'Confirm' }).click();
+  await expect(page.locator('.lab')).toHaveAttribute('data-round', '3');
 });
 
 // Break PBFT has its own tests.

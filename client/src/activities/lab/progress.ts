@@ -27,6 +27,13 @@ export function findOutcome(lab: Lab, progress: LabProgress, round?: number) {
   return text && { ...text, verdict, isSolved: definition?.verdicts[verdict] === 'solved' };
 }
 
+/** Returns the first unsolved round after the current one, or the number after the last round. */
+export function findNextUnsolved(lab: Lab, progress: LabProgress): number {
+  let round = progress.round + 1;
+  while (findOutcome(lab, progress, round)?.isSolved) round += 1;
+  return round;
+}
+
 /** Returns the `question` under which a round's predictions are recorded. */
 export function getPredictionKey(round: number): string {
   return `predict/${round}`;

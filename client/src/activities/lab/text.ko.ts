@@ -25,6 +25,8 @@ export const labs: typeof labsText.value = {
   alone: '시뮬레이션의 모든 노드를 직접 눌러 조작합니다. 친구와 함께 하려면 홈에서 클러스터를 시작하세요.',
   optional: '심화 라운드입니다.',
   skipOptional: '건너뛰기',
+  alreadySolved: '이미 해결한 라운드입니다.',
+  skipSolved: '해결한 라운드 건너뛰기',
   latecomer: '내 노드 없이 시작된 실행입니다. 다음 실행부터 참여합니다.',
   otherRun: '이 라운드의 실행이 중지되거나 교체되었습니다.',
   diskLost: (names) => `${names} 님은 빈 디스크로 돌아와 이번 실행에서는 투표할 수 없습니다.`,

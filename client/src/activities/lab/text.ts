@@ -26,6 +26,8 @@ export const labsText = defineText('labs', {
     'You control every node of a simulation: select one to act on it. To play with friends, start a cluster on the home page.',
   optional: 'This is an extra round.',
   skipOptional: 'Skip it',
+  alreadySolved: 'This round is already solved.',
+  skipSolved: 'Skip solved rounds',
   latecomer: 'This run started without your node. You play from the next one.',
   otherRun: 'The round’s run was stopped or replaced.',
   diskLost: (names: string) => `${names} came back with an empty disk, and cannot vote in this run.`,

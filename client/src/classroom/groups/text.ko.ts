@@ -23,7 +23,7 @@ export const groups: typeof groupsText.value = {
   endKeepsResults: '지금까지의 결과는 로비에서도 비교할 수 있습니다.',
   endClusters: '모든 그룹의 클러스터가 멈추고 로그가 지워지며, 모두 로비로 돌아갑니다.',
   endWarning:
-    '모두 새 Raft 클러스터로 돌아갑니다. 같은 실습을 다시 시작하면 해결한 라운드는 그대로 남아 있습니다.',
+    '모두 새 Raft 클러스터로 돌아갑니다. 같은 실습을 다시 시작하면 라운드 1부터 열리고, 이미 해결한 라운드는 건너뛸 수 있습니다.',
   call: '선생님 호출',
   calling: '선생님을 호출했습니다.',
   endCall: '호출 해제',

@@ -23,7 +23,7 @@ export const groupsText = defineText('groups', {
   endKeepsResults: 'You can still compare the results from there.',
   endClusters: 'Every group’s cluster stops and loses its logs, and the class returns to the lobby.',
   endWarning:
-    'Everyone returns to a new Raft cluster. If you start the same lab again, its solved rounds are kept.',
+    'Everyone returns to a new Raft cluster. If you start the same lab again, it opens at round 1, and you can skip the solved rounds.',
   call: 'Call the teacher',
   calling: 'Your group has called the teacher.',
   endCall: 'Clear the call',

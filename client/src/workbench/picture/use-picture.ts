@@ -77,7 +77,8 @@ export function getPicture(stores: Stores, starting?: readonly Member[]) {
     ...(starting && { members: starting, isStarting: true, state: emptyViewState(null), faults: [] }),
   };
   const { members, figure, state } = source;
-  const leader = figure.marksProgress ? findNewestLeader(members) : undefined;
+  const leader =
+    figure.marksProgress && stores.viewStore.marksProgress.value ? findNewestLeader(members) : undefined;
   const logs = members.map((member) => {
     const report = findReport(member);
     const log: LogSource = report

@@ -68,6 +68,8 @@ export class ViewStore {
   readonly safety: ReadonlySignal<SafetyReport | null>;
   /** The requests that a lab has submitted through the students' nodes. See `identifyRequest`. */
   readonly scriptedRequests = signal<readonly string[]>([]);
+  /** Whether the logs may mark a Raft leader's matchIndex and nextIndex, which no lab teaches. */
+  readonly marksProgress = signal(true);
   readonly #now = signal(emptyViewState(null));
   readonly #cluster: Cluster;
   readonly #reducers: ReadonlySignal<TraceReducers | null>;

@@ -1,5 +1,6 @@
 import { Button } from '../../../ui/Button.js';
 import { Menu, type Submenu } from '../../../ui/Menu.js';
+import { findNextUnsolved } from '../progress.js';
 import { labsText } from '../text.js';
 import type { LabViewProps } from './lab-view.js';
 
@@ -38,14 +39,17 @@ export function RestartRound({ view, ...props }: LabViewProps & Pick<Props, 'as'
   );
 }
 
-/** The button that opens the next round. */
+/** The button that opens the next round that is not solved yet. */
 export function SkipRound({ view, ...props }: LabViewProps & Pick<Props, 'as' | 'title'>) {
+  const { driver } = view;
   return (
     <Confirmation
       {...props}
       warning={labsText.value.warnings.skip}
       isShared={!view.isAlone}
-      onConfirm={() => view.intervene('skip', (seen) => view.driver.open(seen.round + 1, seen))}
+      onConfirm={() =>
+        view.intervene('skip', (seen) => driver.open(findNextUnsolved(driver.lab, seen), seen))
+      }
     />
   );
 }

@@ -44,7 +44,9 @@ export function LabPage(source: LabSource) {
   const { scripted = [] } = view.progress;
   useLayoutEffect(() => {
     stores.viewStore.scriptedRequests.value = scripted;
+    stores.viewStore.marksProgress.value = false;
     return () => {
+      stores.viewStore.marksProgress.value = true;
       stores.viewStore.scriptedRequests.value = [];
     };
   }, [stores, scripted.join()]);

@@ -23,8 +23,9 @@ export function Prediction({ view }: LabViewProps) {
   // A teacher who has just opened the group has yet to receive its answers.
   const namesAwaited = !view.isProjector && (member !== null || shared.answers.length > 0);
   const isEveryoneReady = awaited.length + absent.length === 0;
+  const earlier = findOutcome(driver.lab, progress, progress.round);
   const isSplit =
-    findOutcome(driver.lab, progress, progress.round) === undefined &&
+    earlier === undefined &&
     isWaiting &&
     member !== null &&
     awaited.length === 0 &&
@@ -37,6 +38,12 @@ export function Prediction({ view }: LabViewProps) {
   };
   return (
     <main class="lab-text">
+      {earlier?.isSolved && (
+        <div class="lab-aside">
+          <p class="lab-solved">✓ {text.alreadySolved}</p>
+          {view.hasControls && <SkipRound view={view} title={text.skipSolved} />}
+        </div>
+      )}
       <div class="lab-goal">
         <TextWithTerms key={progress.round} text={round.text().goal} />
       </div>
@@ -71,7 +78,7 @@ export function Prediction({ view }: LabViewProps) {
           </Button>
         </div>
       )}
-      {round.isOptional === true && view.hasControls && (
+      {round.isOptional === true && !earlier?.isSolved && view.hasControls && (
         <div class="lab-aside">
           <p>{text.optional}</p>
           <SkipRound view={view} title={text.skipOptional} />

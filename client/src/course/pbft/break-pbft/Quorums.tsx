@@ -119,15 +119,17 @@ function BestAttack({ facts, count }: Pick<RoundViewProps, 'facts'> & { readonly
   );
 }
 
-/** Shows the lessons' overlap panel at its minimum proportions, which leaves space for the lab's controls. */
+/** Shows the lessons' overlap panel at nearly its minimum size, which leaves space for the lab's controls. */
 function OverlapView({ title, ...spec }: Overlap & { readonly title: string }) {
   const { selection } = useStores();
   const { minSize, draw } = overlap(spec);
+  // At the minimum height, two cards would cross their set's outline.
+  const size = { ...minSize, height: minSize.height + 20 };
   return (
     <section class="panel quorum-overlap">
       <h2>{title}</h2>
-      <svg viewBox={`0 0 ${minSize.width} ${minSize.height}`} font-size={fontSize} aria-label={title}>
-        {draw({ x: 0, y: 0, ...minSize }).map((shape, i) => (
+      <svg viewBox={`0 0 ${size.width} ${size.height}`} font-size={fontSize} aria-label={title}>
+        {draw({ x: 0, y: 0, ...size }).map((shape, i) => (
           <ShapeView
             key={i}
             shape={shape}
