@@ -36,6 +36,7 @@ export const gossip = {
       items: [
         'The last test has 25 nodes and no faults, and every message takes 50 ms. After 2 s, random nodes receive 100 requests, one every 20 ms.',
         'Messages: at most 20 per broadcast. All messages between nodes count, from the first request until the last delivery, but for at least 3 s.',
+        'To meet that limit, batch: collect new items for a short time, and send them together in one `Gossip`.',
         'Latency: at most 1,000 ms on average, from a request until the last node delivers it.',
         'Your scores appear beside those of Quorate’s built-in gossip protocol (HyParView and Plumtree) under the same conditions. It forwards each item at once in a message of its own, so it exceeds the message budget.',
       ],

@@ -6,7 +6,7 @@ export const paxos = {
     {
       title: 'Ballots and majorities',
       items: [
-        'Ballots are positive integers. With n nodes, `n1` owns 1, 1 + n, 1 + 2n and so on, `n2` owns 2, 2 + n and so on, and likewise for the others.',
+        'A ballot is what the lessons call a proposal number. It is a positive integer. With n nodes, `n1` owns 1, 1 + n, 1 + 2n and so on, `n2` owns 2, 2 + n and so on, and likewise for the others.',
         'A majority is more than half of all n nodes.',
         'A node’s own acceptor counts. It follows the same rules whether you send it messages or call it directly.',
       ],
@@ -38,7 +38,7 @@ export const paxos = {
     {
       title: 'Retrying',
       items: [
-        'An acceptor that rejects a `ballot` may answer with `Nack`. Its field `promised` is the highest ballot that the acceptor has promised.',
+        'An acceptor that rejects a `ballot` may answer with `Nack`, which the lessons draw as “Refused”. Its field `promised` is the highest ballot that the acceptor has promised.',
         'A proposer that has not decided starts again with a higher ballot after a random timeout, such as 150 to 300 ms. It does so whether or not a `Nack` arrives.',
       ],
     },
