@@ -1,7 +1,7 @@
 import { defineText } from '../ui/text/language.js';
 
 export const unitsText = defineText('units', {
-  introduction: { title: 'Introduction', question: 'Nothing fails. Do two copies still agree?' },
+  introduction: { title: 'Introduction', question: 'Nothing has failed. So why do two copies differ?' },
   broadcast: { title: 'Broadcast', question: 'The sender crashes halfway. Who gets the message?' },
   raft: { title: 'Raft', question: 'A partition leaves two leaders. What happens when it heals?' },
   paxos: { title: 'Paxos', question: 'A proposer crashes halfway. What becomes of its value?' },
@@ -75,7 +75,6 @@ export const raftFigureText = defineText('raftFigure', {
 
 export const zabFigureText = defineText('zabFigure', {
   epoch: (epoch: number) => `epoch ${epoch}`,
-  accepted: (epoch: number) => `accepted epoch ${epoch}`,
 });
 
 export const pbftFigureText = defineText('pbftFigure', {

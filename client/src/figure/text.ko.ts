@@ -23,8 +23,10 @@ export const figure: typeof figureText.value = {
     commits: () => 'COMMIT',
   },
   // A count needs its unit, because `약속 3` would also read as a ballot and `PREPARE 4` as a sequence number.
-  tally: (count, needed, noun) =>
-    count > needed ? `${noun} ${count}${noun === votes ? '표' : '개'}` : `${noun} ${count}/${needed}`,
+  tally: (count, needed, noun) => {
+    const unit = noun === votes ? '표' : '개';
+    return `${noun} ${count}${unit}${count < needed ? `, ${needed}${unit} 필요` : ''}`;
+  },
   fraction: (count, needed, noun) => `${noun} ${count}/${needed}`,
   index: '인덱스',
   knownCommitted: '채운 칸: 커밋 확인됨',

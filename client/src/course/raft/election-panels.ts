@@ -2,7 +2,7 @@ import { majority, type NodeId } from '@quorate/protocols/core';
 import type { Panel } from '../../figure/figure.js';
 import type { Actor } from '../../figure/parts/actor.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
-import { countTowardsQuorum, type Detail } from '../../figure/parts/details.js';
+import { countInWords, type Detail } from '../../figure/parts/details.js';
 import { network, triangle } from '../../figure/parts/network.js';
 import { keepLatest } from '../../figure/traced-messages.js';
 import type { TracedRun } from '../../figure/traced-run.js';
@@ -54,7 +54,7 @@ export function drawVotes(run: TracedRun, afterTerm: number, topX?: number): Pan
     const { length } = run.voters;
     const waitedMs = candidates.length > 1 ? findExpiredTimeoutMs(run, node, term) : undefined;
     const cause = waitedMs === undefined ? text.timedOut : text.waited(waitedMs);
-    const votes = countTowardsQuorum('votes', 1 + granted.length, majority(length));
+    const votes = countInWords('votes', 1 + granted.length, majority(length));
     return [{ text: cause }, { ...votes, text: text.ownVote(granted.length) }];
   });
 }

@@ -1,7 +1,7 @@
 import { getEpochAtIndex, majority, type NodeId } from '@quorate/protocols/core';
 import type { Actor } from '../../figure/parts/actor.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
-import { countTowardsQuorum } from '../../figure/parts/details.js';
+import { countInWords } from '../../figure/parts/details.js';
 import type { LogRow } from '../../figure/parts/logs.js';
 import { figureText } from '../../figure/text.js';
 import { keepLatest, type TracedMessage } from '../../figure/traced-messages.js';
@@ -27,7 +27,7 @@ export function describeNode(run: TracedRun, id: NodeId): Actor {
     isLeader: role === 'leader',
     details: [
       raftFigureText.value.role(role, epoch),
-      votes && countTowardsQuorum('votes', granted.size, majority(length)),
+      votes && countInWords('votes', granted.size, majority(length)),
       isOverwritten && { text: raftFigureText.value.hadApplied(value), tone: 'fault' },
     ],
   };

@@ -2,7 +2,7 @@ import { getEpochAtIndex, majority, type NodeId, type Observation } from '@quora
 import type { Figure, Panel } from '../../figure/figure.js';
 import type { Actor } from '../../figure/parts/actor.js';
 import type { Arrow } from '../../figure/parts/arrow.js';
-import { countTowardsQuorum, type Detail, disk } from '../../figure/parts/details.js';
+import { countInWords, type Detail, disk } from '../../figure/parts/details.js';
 import { type LogCell, type LogRow, logs } from '../../figure/parts/logs.js';
 import { type Row, type Sequence, sequence } from '../../figure/parts/sequence.js';
 import { getClientId, keepFirst, type TracedMessage } from '../../figure/traced-messages.js';
@@ -142,11 +142,7 @@ export function describeWrites(
 /** Returns the number of nodes whose ACKs the leader has received, including its own. */
 export function countAcks(run: TracedRun, acks: readonly Arrow[]): Detail {
   const { length } = run.voters;
-  return countTowardsQuorum(
-    'acks',
-    1 + acks.filter(({ fate }) => fate === 'delivered').length,
-    majority(length),
-  );
+  return countInWords('acks', 1 + acks.filter(({ fate }) => fate === 'delivered').length, majority(length));
 }
 
 /** Returns a node's history, with a cell for each of the transactions. A truncated one has a strikethrough. */

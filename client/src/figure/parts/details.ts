@@ -63,6 +63,11 @@ export function countTowardsQuorum(
   };
 }
 
+/** Returns the same count without its fractions, because a beginner reads "2/2" as all of two nodes. */
+export function countInWords(...count: Parameters<typeof countTowardsQuorum>): Detail {
+  return { ...countTowardsQuorum(...count), shortForms: [] };
+}
+
 /** Returns a red cross with the words for a crash. */
 export function describeCrash(text: string): Detail {
   const draw = ({ x, y }: Point) => [drawCross({ x: x + 6, y }, 4.5)];

@@ -3,7 +3,6 @@ import type { Figure } from '../../../figure/figure.js';
 import type { Arrow } from '../../../figure/parts/arrow.js';
 import { type LogCell, logs } from '../../../figure/parts/logs.js';
 import { network, triangle } from '../../../figure/parts/network.js';
-import { type Sequence, sequence } from '../../../figure/parts/sequence.js';
 import { getClientId, keepFirst, keepLatest } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { getValueTone } from '../../../figure/value-tone.js';
@@ -14,35 +13,39 @@ import { text } from './text.js';
 /** The number of messages that the lesson broadcasts in one run, at most. */
 const columns = 3;
 
-/** Draws two messages of one sender, and what a receiver does as each arrives. */
+/** Draws one sender's two messages to the replica that receives them out of order. */
 export function drawFifo(run: TracedRun): Figure {
-  const labels = text.value.figure;
+  const { figure } = text.value;
   const [receiver = '', sender = ''] = run.voters;
-  const getLabel = (number: number) => `#${number} ${findBroadcast(run, sender, number).value}`;
   const copies = run.messages('Broadcast').filter(({ from, to }) => from === sender && to === receiver);
-  const numbered = copies.map((copy) => ({ ...copy, number: Number(copy.summary['sequence']) }));
-  const gapEnd = numbered.findIndex(({ number, fate }) => number === 1 && fate === 'delivered');
-  const rows: Sequence['rows'] = [
-    ...numbered
-      .slice(0, gapEnd < 0 ? undefined : gapEnd + 1)
-      .flatMap(({ number, ...copy }) => [
-        [{ ...copy, label: getLabel(number), tone: findBroadcast(run, sender, number).tone }],
-        number > 1 && copy.fate === 'delivered'
-          ? [{ at: receiver, text: labels.holdsBack(number), isBold: true }]
-          : [],
-      ]),
-    ...run
-      .eventsOf('delivery', receiver)
-      .filter(({ origin }) => origin === sender)
-      .map((each) => [
-        { at: receiver, text: labels.delivers(getLabel(each.sequence)), tone: getValueTone(each.preview) },
-      ]),
-  ];
-  return [sequence({ actors: [run.node(sender), run.node(receiver)], rows, rowCount: 6, cardRows: 0 })];
+  const [first = [], second = []] = [1, 2].map((number) => {
+    const { value, tone } = findBroadcast(run, sender, number);
+    return copies
+      .filter(({ summary }) => summary['sequence'] === number)
+      .map((copy) => ({ ...copy, tone, label: `#${number} ${value}` }));
+  });
+  const resent = first.slice(1).find(({ fate }) => fate !== 'lost');
+  const arrows = resent
+    ? [...second.slice(0, 1), { ...resent, label: `${resent.label}\n${broadcastFigureText.value.resent}` }]
+    : [...first.slice(0, 1), ...second.slice(0, 1)];
+  return drawValues(run, arrows, second[0]?.fate === 'delivered' && figure.heldBack);
 }
 
-/** Draws each replica's value, the messages, and the order of each replica's deliveries. */
+/** Draws two senders' messages, which go through the leader if there is one. */
 export function drawReplicas(run: TracedRun): Figure {
+  const cells = listCells(run, run.voters[0] ?? '');
+  const messages = run.protocol === 'raft' ? describeOrdering(run, cells) : describeDirectCopies(run);
+  const later = cells.length === 2 ? cells[1] : undefined;
+  const arrows = messages.map((arrow) =>
+    arrow.to === run.voters[0] && later !== undefined && arrow.tone === later.tone
+      ? { ...arrow, label: `${later.text}\n${text.value.figure.slower}` }
+      : arrow,
+  );
+  return drawValues(run, arrows, false);
+}
+
+/** Draws each replica's value and the order of its deliveries. `topLine` is a line in the first replica's card. */
+function drawValues(run: TracedRun, arrows: readonly Arrow[], topLine: string | false): Figure {
   const { order } = broadcastFigureText.value;
   const orders = run.voters.map((node) => listCells(run, node));
   const values = orders.map((cells) => cells.findLast(({ isCommitted }) => isCommitted));
@@ -54,20 +57,15 @@ export function drawReplicas(run: TracedRun): Figure {
     value: values[i]?.text,
     tone: values[i]?.tone,
     isLeader: run.observe(run.voters[i] ?? '')?.role === 'leader',
-    details: [hasDiverged(i) && ({ text: text.value.figure.diverged, tone: 'fault', isBold: true } as const)],
+    details: [
+      i === 0 && topLine,
+      hasDiverged(i) && ({ text: text.value.figure.diverged, tone: 'fault', isBold: true } as const),
+    ],
   }));
   const rows = run.voters.map((node, i) => ({
     ...run.node(node),
     cells: (orders[i] ?? []).map((cell) => ({ ...cell, isMarked: hasDiverged(i) })),
   }));
-  const messages =
-    run.protocol === 'raft' ? describeOrdering(run, orders[0] ?? []) : describeDirectCopies(run);
-  const later = orders[0]?.length === 2 ? orders[0][1] : undefined;
-  const arrows = messages.map((arrow) =>
-    arrow.to === run.voters[0] && later !== undefined && arrow.tone === later.tone
-      ? { ...arrow, label: `${later.text}\n${text.value.figure.slower}` }
-      : arrow,
-  );
   return [network({ actors, arrows }), logs({ rows, columns, heading: order, legend: null })];
 }
 

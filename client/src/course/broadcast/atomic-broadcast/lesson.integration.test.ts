@@ -10,7 +10,7 @@ testLesson('only atomic broadcast delivers two senders’ messages in one order'
   const ordersAt = (step: Parameters<typeof at>[0]) =>
     [top, first, second].map((node) => listDeliveries(at(step).events, node));
   expect(ordersAt('fifo')).toEqual(Array(3).fill([pizza, tea]));
-  expect(at('fifo').labels).toEqual(expect.arrayContaining(['#1 pizza (lost)', 'holds back #2']));
+  expect(at('fifo').labels).toEqual(expect.arrayContaining(['#1 pizza', 'sent again', 'held back #2']));
 
   expect(ordersAt('predict')).toEqual([[tea], [pizza], [tea]]);
   expect(ordersAt('different').map(String)).toEqual(['tea,pizza', 'pizza,tea', 'tea,pizza']);

@@ -14,8 +14,7 @@ export const atomicBroadcastLesson: typeof text.value = {
     }),
   }),
   figure: {
-    holdsBack: (number) => `#${number} 보류`,
-    delivers: (message) => `${message} 전달`,
+    heldBack: '#2를 보류했음',
     slower: '(느림)',
     diverged: '값이 다름',
   },

@@ -17,8 +17,7 @@ export const text = defineText('atomicBroadcastLesson', {
     }),
   }),
   figure: {
-    holdsBack: (number: number) => `holds back #${number}`,
-    delivers: (message: string) => `delivers ${message}`,
+    heldBack: 'held back #2',
     slower: '(slower)',
     diverged: 'differs',
   },

@@ -1,7 +1,5 @@
 import type { Figure } from '../../../figure/figure.js';
-import type { Arrow } from '../../../figure/parts/arrow.js';
 import { bars } from '../../../figure/parts/bars.js';
-import { network } from '../../../figure/parts/network.js';
 import { type TreeNode, tree } from '../../../figure/parts/tree.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findBroadcast, listTracedNodes, type TracedBroadcast } from '../figure-parts.js';
@@ -32,51 +30,6 @@ export function drawSpread(run: TracedRun, isOver = false): Figure {
   );
   const title = own.length === 0 ? '' : text.value.figure.title(own.length, nodes.length);
   return [tree({ title, tone, nodes, otherCopies, isOver, rounds: Math.ceil(Math.log2(nodes.length + 1)) })];
-}
-
-/** Draws one of the sender's receivers, and two more copies that other peers might send it. */
-export function drawDuplicates(run: TracedRun): Figure {
-  const labels = text.value.figure;
-  const broadcast = findBroadcast(run, run.voters[0] ?? '');
-  const { origin, value, tone } = broadcast;
-  const firstRound = listFirstArrivals(run, broadcast).filter(({ from }) => from === origin);
-  const [first] = firstRound;
-  if (first === undefined) return drawSpread(run);
-  const receiver = first.node;
-  const peers = ['second peer', 'third peer'].map((id) => ({ id, name: labels.otherPeer }));
-  const senders = [run.node(origin), ...peers];
-  const copies = senders.map(
-    ({ id }, i): Arrow => ({
-      id,
-      from: id,
-      to: receiver,
-      fate: id === origin ? 'delivered' : 'ready',
-      label: labels.copy(i + 1),
-      tone,
-    }),
-  );
-  const targets = { id: 'targets', name: labels.randomPeers };
-  return [
-    network({
-      actors: [
-        ...senders.map((actor, i) => ({ ...actor, value, tone, x: 0.16 + 0.34 * i, y: 0 })),
-        { ...run.node(receiver), value, tone, details: [labels.fanOut(firstRound.length)], x: 0.5, y: 0.58 },
-        { ...targets, x: 0.5, y: 1, card: { width: 170, rowCount: 0 } },
-      ],
-      arrows: [
-        ...copies,
-        {
-          id: targets.id,
-          from: receiver,
-          to: targets.id,
-          fate: 'ready',
-          label: labels.howMany,
-          tone: 'plain',
-        },
-      ],
-      card: { width: 112, rowCount: 2 },
-    }),
-  ];
 }
 
 /** Draws one run, and the statistics of many once it has ended. */

@@ -11,11 +11,9 @@ for (const simulatedNodeCount of [3, 24])
     { ...gossip, simulatedNodeCount },
     (at) => {
       const { sender, pizza, fanOut } = at('predict').facts;
-      expect(at('predict').observe(sender)).toBeUndefined();
+      expect(at('spread').observe(sender)).toBeUndefined();
       expect(listDeliverers(at('predict').events, pizza)).toHaveLength(1 + fanOut);
-      expect(at('predict').labels).toEqual(
-        expect.arrayContaining(['crashed', 'copy 3', `fan-out ${fanOut}`, 'how many copies?']),
-      );
+      expect(at('predict').labels).toContain(`first copies: ${fanOut}`);
 
       const { events, facts, nodes, labels } = at('spread');
       const copies = listDataMessages(events);

@@ -18,7 +18,7 @@ import {
   untilStarted,
 } from '../set-up.js';
 import prose from './en.md';
-import { drawDuplicates, drawSpread, drawTrial } from './figures.js';
+import { drawSpread, drawTrial } from './figures.js';
 import { createFanOutOptions, sampleCount, sampleGossip, trialNodeCount } from './statistics.js';
 import { type BroadcastSpread, text } from './text.js';
 
@@ -43,15 +43,13 @@ export const gossip = defineLesson({
     load: () => import('../../../../../shared/protocols/src/gossip/fan-out.ts?raw'),
   },
   steps: {
-    firstRound: { figure: (run) => drawSpread(run) },
-    predict: { figure: drawDuplicates, answer: 'once' },
+    predict: { figure: (run) => drawSpread(run), answer: 'once' },
     spread: { figure: (run, facts) => drawSpread(run, facts !== undefined) },
     conclusion: { figure: (run) => drawSpread(run, true) },
     explore: {},
   },
   facts: {
-    firstRound: { sender: String, pizza: String, fanOut: Number },
-    predict: { sender: String, pizza: String, fanOut: Number, doubleFanOut: Number, tripleFanOut: Number },
+    predict: { sender: String, pizza: String, fanOut: Number },
     spread: { pizza: String, reached: Number, missed: Number },
     explore: { nodes: Number, runs: Number },
     conclusion: { message: String },
@@ -59,7 +57,7 @@ export const gossip = defineLesson({
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
     const isSmall = listAvailableTabs(stage.cluster, stage.excluded).length < minNodesForFanOutOfTwo;
-    const fanOut = Number(stage.findFormerFact('firstRound', 'fanOut') ?? (isSmall ? 1 : 2));
+    const fanOut = Number(stage.findFormerFact('predict', 'fanOut') ?? (isSmall ? 1 : 2));
     const [sender, second, third] = await startRun(stage, 'gossip', 3, {
       ...overlayGossip,
       fanOutMax: fanOut,
@@ -71,9 +69,11 @@ export const gossip = defineLesson({
     await stage.hold({ event: 'send', kind: 'Repair' });
     await stage.setSpeed(speed);
     const forwarding = await runFirstRound(stage, sender, pizza);
-    const facts = { sender, pizza, fanOut };
-    yield { step: 'firstRound', facts, task: { action: 'closeTab', nodes: [sender] } };
-    yield { step: 'predict', facts: { ...facts, doubleFanOut: 2 * fanOut, tripleFanOut: 3 * fanOut } };
+    yield {
+      step: 'predict',
+      facts: { sender, pizza, fanOut },
+      task: { action: 'closeTab', nodes: [sender] },
+    };
 
     await forwarding.release();
     const spread = await runUntilSpread(stage, pizza);

@@ -21,11 +21,6 @@ export const text = defineText('gossipLesson', {
   }),
   figure: {
     title: (fanOut: number, nodes: number) => `${nodes} nodes, fan-out ${fanOut}`,
-    otherPeer: 'Another peer',
-    randomPeers: 'Random peers',
-    copy: (position: number) => `copy ${position}`,
-    fanOut: (fanOut: number) => `fan-out ${fanOut}`,
-    howMany: 'how many copies?',
     completeRuns: 'Runs with no miss',
     meanReached: 'Mean coverage',
     meanCopies: 'Copies vs flooding',

@@ -2,7 +2,7 @@ import { majority, type NodeId } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
 import type { Actor } from '../../../figure/parts/actor.js';
 import type { Arrow } from '../../../figure/parts/arrow.js';
-import { countTowardsQuorum } from '../../../figure/parts/details.js';
+import { countInWords } from '../../../figure/parts/details.js';
 import { type LogCell, logs } from '../../../figure/parts/logs.js';
 import { type Network, network } from '../../../figure/parts/network.js';
 import { keepFirst, keepLatest } from '../../../figure/traced-messages.js';
@@ -105,7 +105,7 @@ export function drawLastWrite(run: TracedRun): Figure {
     ],
     [
       ...silent.map((node) => ({ text: labels.noReply(run.nameOf(node)), isBold: true })),
-      countTowardsQuorum('copies', length - silent.length, majority(length)),
+      countInWords('copies', length - silent.length, majority(length)),
     ],
   );
 }

@@ -22,7 +22,7 @@ testLesson(
       expect(listOrders(step, leader, left, right)).toEqual(Array(3).fill('tea soup'));
     expect(at('silence').labels.filter((label) => label.endsWith('no reply'))).toHaveLength(2);
     expect(listOrders('majority', leader, slow)).toEqual(Array(2).fill('tea soup pizza'));
-    expect(at('majority').labels).toEqual(expect.arrayContaining(['2/2', 'OK']));
+    expect(at('majority').labels).toEqual(expect.arrayContaining(['2 copies', 'OK']));
   },
 );
 

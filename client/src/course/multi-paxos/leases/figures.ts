@@ -20,15 +20,15 @@ export const leaseMs = Math.round(grantMs / (1 + driftPercent / 100));
 
 /** Draws the old leader with a reader, the other two nodes with a writer, and the lease on a time axis. */
 export function drawLease(run: TracedRun): Figure {
-  return drawNodes(run, true);
-}
-
-/** Omits the old leader's lease, because the learner must work out whether it has expired. */
-export function drawQuestion(run: TracedRun): Figure {
   return drawNodes(run, false);
 }
 
-function drawNodes(run: TracedRun, showsLease: boolean): Figure {
+/** Adds the read whose reply the learner predicts. */
+export function drawQuestion(run: TracedRun): Figure {
+  return drawNodes(run, true);
+}
+
+function drawNodes(run: TracedRun, isQuestion: boolean): Figure {
   const [leader = '', successor = '', third = ''] = run.voters;
   const labels = text.value.figure;
   const isPartitioned = run.isCut(leader, successor);
@@ -41,11 +41,7 @@ function drawNodes(run: TracedRun, showsLease: boolean): Figure {
   );
   const actors = [
     {
-      ...describeNode(
-        run,
-        leader,
-        showsLease ? describeLeaseClock(run).slice(0, isAnswerHidden ? 1 : 2) : [],
-      ),
+      ...describeNode(run, leader, describeLeaseClock(run).slice(0, isAnswerHidden ? 1 : 2)),
       x: 0.22,
       y: 0.1,
     },
@@ -54,7 +50,7 @@ function drawNodes(run: TracedRun, showsLease: boolean): Figure {
     { ...run.client(leader, labels.reader), x: 0.22, y: 0.92 },
     { ...run.client(successor, labels.writer), x: 0.66, y: 0.1 },
   ];
-  const isAsking = !showsLease && describeWrite(run).some(({ from }) => from === successor);
+  const isAsking = isQuestion && describeWrite(run).some(({ from }) => from === successor);
   const question: Arrow = {
     id: 'read',
     from: run.client(leader).id,
@@ -77,7 +73,7 @@ function drawNodes(run: TracedRun, showsLease: boolean): Figure {
       partitionAt: isPartitioned ? 0.5 : undefined,
       minSize: { width: 360, height: 260 },
     }),
-    drawTimeAxis(run, showsLease),
+    drawTimeAxis(run),
   ];
 }
 
@@ -108,11 +104,14 @@ function getClockRate({ faults }: TracedRun): number {
   return faults.find((fault) => fault.kind === 'clock')?.rate ?? 1;
 }
 
+/** Returns the old leader's dial. It stops at a read under the lease, which may expire before the reply arrives. */
 function describeLeaseClock(run: TracedRun): readonly Detail[] {
+  const read = run.notes('read-by-lease', run.voters[0]).at(-1);
+  const atMs = read === undefined ? run.nowMs : run.getTimeMs(read);
   return describeDial(
     text.value.figure.ownLease,
     text.value.figure.readsAlone,
-    leaseMs - (getLeaseEndMs(run) - run.nowMs) * getClockRate(run),
+    leaseMs - (getLeaseEndMs(run) - atMs) * getClockRate(run),
     leaseMs,
   );
 }
@@ -161,7 +160,7 @@ function describeWrite(run: TracedRun): readonly Arrow[] {
   }));
 }
 
-function drawTimeAxis(run: TracedRun, showsLease: boolean): Panel {
+function drawTimeAxis(run: TracedRun): Panel {
   const [leader = '', successor = ''] = run.voters;
   const labels = text.value.figure;
   const renewal = findRenewal(run);
@@ -178,7 +177,7 @@ function drawTimeAxis(run: TracedRun, showsLease: boolean): Panel {
     rows: [
       {
         label: labels.lease(run.nameOf(leader), Math.round(100 - 100 * getClockRate(run))),
-        spans: showsLease ? [{ from, to: getLeaseEndMs(run), tone: 'muted' }] : [],
+        spans: [{ from, to: getLeaseEndMs(run), tone: 'muted' }],
       },
       {
         label: (elected === undefined ? labels.grantOf : labels.leads)(run.nameOf(successor)),

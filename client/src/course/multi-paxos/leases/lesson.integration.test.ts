@@ -30,14 +30,16 @@ testLesson('a leader with a slow clock serves a stale read under its lease', lea
   expect(at('stale').notes('read-by-lease')).toMatchObject([{ node: leader, data: { index: pizzaSlot } }]);
 
   expect(at('drift').labels.join()).toContain('of 400 ms');
-  expect(at('predict').labels.join()).not.toContain('of 400 ms');
+  expect(at('predict').labels.join()).toContain('of 400 ms');
+  expect(at('predict').labels).not.toContain('answers reads alone');
   expect(at('predict').labels).toContain('3. read');
   expect(at('stale').labels).toEqual(expect.arrayContaining(['stale', '2. OK', 'unsafe overlap']));
   expect(violatedAt('stale')).toEqual(['fresh-reads']);
 });
 
-testExperiment(leases, ({ value, result, run }) => {
+testExperiment(leases, ({ value, result, run, labels }) => {
   expect(run.voters.map((node) => run.getAppliedCommand(node))).toEqual(['pizza', 'tea', 'tea']);
   expect(result.isViolation).toBe(value >= 40);
+  expect(labels.includes('lease expired')).toBe(!result.isViolation);
   expect(run.notes('read-by-lease')).toMatchObject(result.isViolation ? [{ data: { index: 1 } }] : []);
 });

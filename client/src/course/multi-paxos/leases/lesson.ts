@@ -41,7 +41,7 @@ export const leases = defineLesson({
   },
   facts: {
     lease: { leader: String, grantMs: Number, leaseMs: Number },
-    drift: { leader: String, slowPercent: Number },
+    drift: { leader: String, slowdown: Number },
     predict: { leader: String, successor: String, pizza: String, tea: String },
     stale: { leader: String, pizza: String, tea: String },
     explore: { leader: String, driftPercent: Number },
@@ -53,7 +53,7 @@ export const leases = defineLesson({
     yield { step: 'lease', facts: { leader, grantMs, leaseMs } };
 
     await isolateLeader(stage, voters, lessonSlowPercent);
-    yield { step: 'drift', facts: { leader, slowPercent: lessonSlowPercent } };
+    yield { step: 'drift', facts: { leader, slowdown: 100 / (100 - lessonSlowPercent) } };
 
     await overwriteValue(stage, voters);
     yield { step: 'predict', facts: { leader, successor, pizza, tea } };

@@ -7,7 +7,7 @@ import { stableLeader } from './lesson.js';
 testLesson('a stable leader needs one round trip per command', stableLeader, (at) => {
   const { leader } = at('predict').facts;
   expect(at('predict').observe(leader)).toMatchObject({ role: 'leading', commitIndex: 1 });
-  for (const step of ['prepare', 'predict'] as const) expect(at(step).labels).toContain('Prepare 1');
+  expect(at('predict').labels).toContain('Prepare 1');
 
   const { events, observe, labels } = at('skipped');
   const requests = events

@@ -22,13 +22,11 @@ export const stableLeader = defineLesson({
     load: () => import('../../../../../shared/protocols/src/multi-paxos/leader.ts?raw'),
   },
   steps: {
-    prepare: { figure: drawFirstSlot },
     predict: { figure: drawFirstSlot, answer: 'two' },
     skipped: { figure: drawAllSlots },
     explore: {},
   },
   facts: {
-    prepare: { leader: String },
     predict: { leader: String, pizza: String, tea: String, soup: String },
     skipped: { leader: String },
   },
@@ -37,8 +35,6 @@ export const stableLeader = defineLesson({
     const voters = await startWithoutHeartbeats(stage);
     const [leader] = voters;
     await electLeader(stage, leader);
-    yield { step: 'prepare', facts: { leader } };
-
     await submitUntilLearned(stage, leader, pizza, voters);
     yield { step: 'predict', facts: { leader, pizza, tea, soup } };
 

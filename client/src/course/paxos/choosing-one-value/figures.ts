@@ -1,7 +1,7 @@
 import { majority } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
 import { type Arrow, markIfNotSentYet } from '../../../figure/parts/arrow.js';
-import { countTowardsQuorum } from '../../../figure/parts/details.js';
+import { countInWords } from '../../../figure/parts/details.js';
 import { network } from '../../../figure/parts/network.js';
 import type { TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
@@ -59,7 +59,7 @@ function drawRoles(run: TracedRun, messages: readonly TracedMessage[]): Figure {
     return (
       length > 0 &&
       messages.some((each) => each.kind === kind) &&
-      countTowardsQuorum(kind === 'Promise' ? 'promises' : 'accepts', length, majority(acceptorCount))
+      countInWords(kind === 'Promise' ? 'promises' : 'accepts', length, majority(acceptorCount))
     );
   };
   const lacksPromise = (node: string): boolean =>
@@ -97,7 +97,7 @@ function drawRoles(run: TracedRun, messages: readonly TracedMessage[]): Figure {
   const ids = run.notes('accepted').map(({ node }) => node);
   const regions = listChosenValues(run.events).map((value) => ({
     ids,
-    label: `${countTowardsQuorum('accepts', new Set(ids).size, majority(acceptorCount)).text}: ${text.chosen(value)}`,
+    label: `${countInWords('accepts', new Set(ids).size, majority(acceptorCount)).text}: ${text.chosen(value)}`,
     tone: getValueTone(value),
     isLabelBelow: true,
   }));

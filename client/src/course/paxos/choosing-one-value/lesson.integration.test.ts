@@ -8,7 +8,7 @@ import { choosingOneValue } from './lesson.js';
 testLesson('a value is chosen by different majorities in the two phases', choosingOneValue, (at) => {
   const { proposer, early, both, pizza } = at('promise').facts;
   const { late, ballot } = at('prepare').facts;
-  const { learner: idle } = at('conclusion').facts;
+  const { learner: idle } = at('chosen').facts;
   const nodesThat = (code: string, step: Parameters<typeof at>[0]) =>
     new Set(
       at(step)
@@ -36,7 +36,13 @@ testLesson('a value is chosen by different majorities in the two phases', choosi
   expect(nodesThat('accepted', 'predict')).toEqual(new Set());
   expect(nodesThat('accepted', 'chosen')).toEqual(new Set([both, late]));
   expect(nodesThat('promised', 'chosen')).not.toContain(late);
-  expect(nodesThat('chosen', 'chosen')).toEqual(new Set());
+  // The learner knows nothing until both acceptances have reached it.
+  const learning = at('chosen').events.flatMap((event) => {
+    if (event.node !== idle) return [];
+    if (event.type === 'delivered') return event.info.kind;
+    return event.type === 'note' && event.code === 'chosen' ? 'learned' : [];
+  });
+  expect(learning.slice(0, 3)).toEqual(['Accepted', 'Accepted', 'learned']);
   expect(at('promise').labels).toContain('2 promises');
   expect(at('chosen').labels).toEqual(
     expect.arrayContaining(['2 accepts: pizza is chosen', 'no higher', 'promise']),
@@ -44,7 +50,7 @@ testLesson('a value is chosen by different majorities in the two phases', choosi
 
   for (const learner of [proposer, idle, both, late])
     expect(
-      at('conclusion')
+      at('chosen')
         .notes('chosen')
         .find(({ node }) => node === learner)?.data,
     ).toMatchObject({

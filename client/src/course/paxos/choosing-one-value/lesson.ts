@@ -25,7 +25,6 @@ export const choosingOneValue = defineLesson({
     promise: { figure: drawPhase1 },
     predict: { figure: drawPhase2, answer: 'all' },
     chosen: { figure: drawPhase2 },
-    conclusion: { figure: drawPhase2 },
     explore: {},
   },
   facts: {
@@ -33,8 +32,7 @@ export const choosingOneValue = defineLesson({
     prepare: { proposer: String, late: String, ballot: Number },
     promise: { proposer: String, early: String, both: String, pizza: String },
     predict: { proposer: String, both: String, late: String, pizza: String },
-    chosen: { both: String, late: String, pizza: String },
-    conclusion: { proposer: String, learner: String, pizza: String },
+    chosen: { learner: String, both: String, late: String, pizza: String },
   },
   async *play(stage) {
     const { pizza } = exampleValues.value;
@@ -42,7 +40,6 @@ export const choosingOneValue = defineLesson({
     // `early` takes part only in phase 1, `both` in both phases, and `late` only in phase 2.
     const [proposer, learner, early, both, late] = voters;
     await stage.hold({ event: 'send', kind: 'Prepare', to: [late] }, [proposer]);
-    const acceptances = await stage.hold({ event: 'send', kind: 'Accepted' });
     yield { step: 'roles', facts: { proposer, pizza } };
 
     await stage.setSpeed(closeUpSpeed);
@@ -58,13 +55,8 @@ export const choosingOneValue = defineLesson({
     yield { step: 'predict', facts: { proposer, both, late, pizza } };
 
     await stage.resume();
-    await untilEachStateMatches(stage, [both, late], ({ accepted }) => accepted !== null);
-    yield { step: 'chosen', facts: { both, late, pizza } };
-
-    await acceptances.release();
-    await stage.resume();
     await untilEachStateMatches(stage, without(voters, early), ({ chosen }) => chosen !== null);
-    yield { step: 'conclusion', facts: { proposer, learner, pizza } };
+    yield { step: 'chosen', facts: { learner, both, late, pizza } };
     yield { step: 'explore', facts: {} };
   },
   experiment: {

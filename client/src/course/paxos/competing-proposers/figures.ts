@@ -5,7 +5,7 @@ import type { LocalEvent } from '../../../figure/parts/lanes.js';
 import { markDepartures, type Row, type Sequence, sequence } from '../../../figure/parts/sequence.js';
 import type { TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
-import { findValueTone, getValueTone } from '../../../figure/value-tone.js';
+import { getValueTone } from '../../../figure/value-tone.js';
 import { paxosFigureText } from '../../text.js';
 import { describeAcceptor, describeMessage, findWantedValue } from '../figure-parts.js';
 import { listChosenValues } from '../set-up.js';
@@ -89,14 +89,13 @@ function drawDuel(run: TracedRun, rows: Sequence['rows']): Figure {
   return [sequence({ actors, rows, rowCount: 7 })];
 }
 
-/** Returns a proposer with the parts of its latest proposal number. */
+/** Returns a proposer with the value that it prefers. */
 function describeRival(run: TracedRun, node: NodeId): Actor {
-  const [id, { length }] = [run.voters.indexOf(node) + 1, run.voters];
-  const ballot = Number(run.notes('ballot-begun', node).at(-1)?.data['ballot'] ?? id);
+  const wanted = findWantedValue(run, node);
+  const { proposer, wants } = paxosFigureText.value;
   return {
     ...run.node(node),
-    tone: findValueTone(findWantedValue(run, node)),
-    details: [`${ballot} = ${(ballot - id) / length}×${length} + id ${id}`],
+    details: [wanted === undefined ? proposer : { text: wants(wanted), tone: getValueTone(wanted) }],
   };
 }
 

@@ -13,9 +13,8 @@ testLesson('two proposers preempt each other until one of them waits', competing
       .notes('ballot-refused')
       .flatMap(({ data }) => (data['ballot'] === ballot ? [data['promised']] : []));
 
-  expect(rejectionsOf(low, 'rivals')).toEqual([]);
   expect(at('rivals').labels).toContain(`Accept ${first}, tea`);
-  expect(rejectionsOf(low, 'lowPrepare')).toEqual([first, first, first]);
+  expect(rejectionsOf(low, 'rivals')).toEqual([first, first, first]);
 
   expect(rejectionsOf(first, 'predict')).toEqual([]);
   expect(at('predict').labels).toContain(`Promise ${first}`);

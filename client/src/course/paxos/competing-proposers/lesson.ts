@@ -32,7 +32,6 @@ export const competingProposers = defineLesson({
   },
   steps: {
     rivals: { figure: drawExchanges },
-    lowPrepare: { figure: drawExchanges },
     predict: { figure: drawOvertaking, answer: 'nothing' },
     overtaken: { figure: drawOvertaking },
     livelock: { figure: drawRequests },
@@ -40,8 +39,7 @@ export const competingProposers = defineLesson({
     explore: {},
   },
   facts: {
-    rivals: { winner: String, loser: String, pizza: String, tea: String, low: Number, first: Number },
-    lowPrepare: { winner: String, low: Number, first: Number },
+    rivals: { winner: String, loser: String, pizza: String, low: Number, first: Number },
     predict: { winner: String, loser: String, pizza: String, tea: String, first: Number, second: Number },
     overtaken: { loser: String, first: Number, second: Number },
     livelock: { first: Number, second: Number, third: Number, fourth: Number },
@@ -54,10 +52,8 @@ export const competingProposers = defineLesson({
     const first = await completePhase1(stage, loser, acceptors, () => stage.beginSubmit(loser, tea));
     await stage.setSpeed(closeUpSpeed);
     const low = await sendPrepare(stage, winner, pizza);
-    yield { step: 'rivals', facts: { winner, loser, pizza, tea, low, first: first.ballot } };
-
     await untilRejected(stage, low, acceptors);
-    yield { step: 'lowPrepare', facts: { winner, low, first: first.ballot } };
+    yield { step: 'rivals', facts: { winner, loser, pizza, low, first: first.ballot } };
 
     await stage.setSpeed(watchingSpeed);
     const second = await retry(stage, winner, acceptors);

@@ -80,7 +80,9 @@ export function drawRaftAttack(run: TracedRun): Figure {
           subtitle: figure.index(2),
           width: 104,
           arrows: appends,
-          badges: appends.map(({ to }) => ({ ...getEntry(to), at: to, paint: 'dashed' })),
+          badges: appends
+            .filter(({ fate }) => fate === 'delivered')
+            .map(({ to }) => ({ ...getEntry(to), at: to, paint: 'dashed' })),
           badgeWidth,
         },
         { title: figure.acknowledge, width: 84, arrows: acknowledgements },
@@ -91,7 +93,10 @@ export function drawRaftAttack(run: TracedRun): Figure {
           badgeWidth,
         },
       ],
-      note: appliers.length > 0 ? figure.unchecked : undefined,
+      note:
+        appliers.length > 0
+          ? figure.unchecked
+          : figure.contents(run.nameOf(run.voters[victimPosition] ?? ''), lie.text, tea.text),
     }),
   ];
 }

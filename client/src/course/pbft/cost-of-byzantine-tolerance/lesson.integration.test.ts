@@ -22,7 +22,8 @@ testLesson(
     expect(listViolatedInvariants(at('predict').safety)).toEqual([]);
     expect(listViolatedInvariants(safety)).toContain('state-machine-safety');
     const listEntries = (shown: readonly string[]) => shown.filter((label) => /^(pizza|tea)$/.test(label));
-    expect(listEntries(at('predict').labels)).toEqual(['tea', 'pizza', 'tea']);
+    expect(listEntries(at('predict').labels)).toEqual([]);
+    expect(at('predict').labels.join()).toContain('pizza. To the others: tea.');
     expect(listEntries(labels)).toEqual(['tea', 'pizza', 'tea', 'tea', 'pizza', 'tea']);
     const messages = listTracedMessages(events, { getTimeMs: () => 0, isRunning: () => true });
     expect(messages.filter(({ fate }) => fate === 'ready')).toEqual([]);

@@ -17,6 +17,8 @@ export const text = defineText('costOfByzantineToleranceLesson', {
     acknowledge: 'acknowledge',
     index: (index: number) => `index ${index}`,
     applied: 'applied',
+    contents: (victim: string, lie: string, entry: string) =>
+      `Sent to ${victim}: ${lie}. To the others: ${entry}.`,
     unchecked: 'No message goes from one follower to another.',
     raftTotal: (count: number) => `Raft: ${count} messages, all to or from the leader`,
     pbftTotal: (count: number) => `PBFT: ${count} messages, as all nodes cross-check`,

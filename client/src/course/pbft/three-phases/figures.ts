@@ -1,8 +1,10 @@
 import { byzantineFaultsTolerated } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
 import type { LocalEvent } from '../../../figure/parts/lanes.js';
+import { overlap } from '../../../figure/parts/overlap.js';
 import { phases } from '../../../figure/parts/phases.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
+import { getValueTone } from '../../../figure/value-tone.js';
 import { describeClientPhases, describePhases, describeReplica, explainVotes } from '../figure-parts.js';
 import { text } from './text.js';
 
@@ -30,7 +32,7 @@ export function drawNormalCase(
   const conclusions = {
     'pre-prepare': sum,
     prepare: sum,
-    commit: figure.preparedProof,
+    commit: figure.commitMeaning,
     reply: figure.replies(delivered, faults + 1),
   };
   const conclusion = conclusions[marked ?? 'prepare'];
@@ -51,6 +53,29 @@ export function drawNormalCase(
       })),
       // Blank lines keep the lanes in place until there are votes.
       note: [marked && figure.purposes[marked], legend, conclusion].join('\n'),
+    }),
+  ];
+}
+
+/** Draws the worst case for a new primary: the reporters share only two replicas with the senders of three COMMITs. */
+export function drawReports(run: TracedRun): Figure {
+  const labels = text.value.figure.reports;
+  const [pizza, tone] = [run.getExample('pizza'), getValueTone('pizza')];
+  const lines = [
+    [labels.notAsked],
+    [{ text: labels.mayLie, tone: 'fault', isBold: true } as const],
+    [{ text: labels.reports(pizza), tone, isBold: true }],
+    [labels.mayNotKnow],
+  ];
+  return [
+    overlap({
+      actors: run.voters.map((id, i) => ({ ...run.node(id), details: lines[i] ?? [] })),
+      sets: [
+        { label: labels.committers(pizza), tone, ids: run.voters.slice(0, -1), isQuorum: true },
+        { label: labels.reporters, tone: 'plain', ids: run.voters.slice(1), isQuorum: true },
+      ],
+      sharedLabel: labels.inBoth,
+      notes: [{ text: labels.conclusion(pizza), tone: 'plain' }],
     }),
   ];
 }

@@ -22,6 +22,7 @@ testLesson('a request commits in three phases, even if one backup is silent', th
   }
   expect(labels.filter((label) => label === '3')).toHaveLength(6);
   expect(labels).toEqual(expect.arrayContaining(['Client', 'Byzantine', 'tea']));
+  expect(at('survives').labels).toEqual(expect.arrayContaining(['may lie', 'reports pizza']));
   expect(at('reply').labels).toContain('4 matching replies, f + 1 = 2 needed');
   expect(labels.join()).toContain('3 = pre-prepare + own prepare + 1 received');
 });

@@ -13,7 +13,7 @@ import {
   untilExecuted,
 } from '../set-up.js';
 import prose from './en.md';
-import { drawNormalCase } from './figures.js';
+import { drawNormalCase, drawReports } from './figures.js';
 import { text } from './text.js';
 
 /** PBFT's three phases each need only a quorum, so a silent backup changes nothing (PBFT, section 4.2). */
@@ -30,6 +30,7 @@ export const threePhases = defineLesson({
     prePrepare: { figure: (run) => drawNormalCase(run, 1, 'pre-prepare') },
     prepare: { figure: (run) => drawNormalCase(run, 1, 'prepare') },
     commit: { figure: (run) => drawNormalCase(run, 1, 'commit') },
+    survives: { figure: drawReports },
     reply: { figure: (run) => drawNormalCase(run, 1, 'reply') },
     predict: { figure: (run) => drawNormalCase(run, 2), answer: 'none' },
     conclusion: { figure: (run) => drawNormalCase(run, 2, 'prepare') },
@@ -38,6 +39,7 @@ export const threePhases = defineLesson({
   facts: {
     prePrepare: { primary: String, pizza: String },
     commit: { pizza: String },
+    survives: { pizza: String },
     reply: { silent: String },
     predict: { primary: String, silent: String, tea: String },
     conclusion: { silent: String, tea: String },
@@ -65,6 +67,7 @@ export const threePhases = defineLesson({
     await untilExecuted(stage, replicas, 1);
     await stage.runFor(phaseMs / 10);
     yield { step: 'commit', facts: { pizza } };
+    yield { step: 'survives', facts: { pizza } };
 
     await replies.release();
     await stage.runFor(phaseMs);

@@ -20,7 +20,7 @@ testLesson('a candidate that lacks a committed entry is refused', electionRestri
   expect(refusals('refused').map(({ data }) => data['reason'])).toEqual(['log-shorter']);
 
   expect(at('refused').labels).toEqual(
-    expect.arrayContaining(['last: index 1, t1', '2. no: your log', 'is behind', '1/2 votes']),
+    expect.arrayContaining(['last: index 1, t1', '2. no: your log', 'is behind', '1 vote, needs 2']),
   );
 
   const { facts, observe } = at('conclusion');

@@ -2,7 +2,7 @@ import { majority, type NodeId } from '@quorate/protocols/core';
 import type { Figure } from '../../../figure/figure.js';
 import type { Actor } from '../../../figure/parts/actor.js';
 import { type Arrow, markIfNotSentYet } from '../../../figure/parts/arrow.js';
-import { countTowardsQuorum, disk } from '../../../figure/parts/details.js';
+import { countInWords, disk } from '../../../figure/parts/details.js';
 import { logs } from '../../../figure/parts/logs.js';
 import { network } from '../../../figure/parts/network.js';
 import { keepFirst, keepLatest } from '../../../figure/traced-messages.js';
@@ -37,23 +37,16 @@ export function drawWrite(run: TracedRun): Figure {
   return drawCluster(run, arrows, { leaderLine: number('append', text.value.figure.appended) });
 }
 
-/** Draws the message from which a follower learns that the entry is committed. */
+/** Draws the message from which a follower learns that the entry is committed, and the copy for the one that missed it. */
 export function drawCommitNotice(run: TracedRun): Figure {
   const notices = run
     .messages('AppendEntries')
     .filter(({ to, summary }) => to === run.voters[1] && summary['leaderCommit'] === entryIndex);
   const label = `AppendEntries\n${text.value.figure.commitIndex(entryIndex)}`;
-  return drawCluster(
-    run,
-    keepFirst(notices).map((notice) => ({ ...notice, label })),
-  );
-}
-
-export function drawCatchUp(run: TracedRun): Figure {
-  return drawCluster(
-    run,
-    describeReplication(run).filter(({ to }) => to === run.voters[2]),
-  );
+  return drawCluster(run, [
+    ...keepFirst(notices).map((notice) => ({ ...notice, label })),
+    ...describeReplication(run).filter(({ to }) => to === run.voters[2]),
+  ]);
 }
 
 /** Draws the write until the leader crashes, and then the successor's election and first write. */
@@ -94,16 +87,12 @@ function describeReplication(run: TracedRun): readonly Arrow[] {
   ];
 }
 
-/** Returns a node with the entry on its disk. With `leaderLine`, it shows that line and how many copies it knows of. */
+/** Returns a node with the last entry on its disk. With `leaderLine`, it shows that line and how many copies it knows of. */
 function describeStorage(run: TracedRun, id: NodeId, leaderLine?: string): Actor {
   const [node, state] = [describeNode(run, id), run.observe(id)];
-  const command = run.log(id).cells[entryIndex - 1]?.text;
-  if (
-    command === undefined ||
-    Number(state?.detail['durableIndex']) < entryIndex ||
-    state?.role === 'candidate'
-  )
-    return node;
+  const durableIndex = Number(state?.detail['durableIndex']);
+  const command = run.log(id).cells[durableIndex - 1]?.text;
+  if (command === undefined || durableIndex < entryIndex || state?.role === 'candidate') return node;
   const copies =
     1 + run.voters.filter((other) => (state?.progress?.[other]?.match ?? 0) >= entryIndex).length;
   const lines =
@@ -111,7 +100,7 @@ function describeStorage(run: TracedRun, id: NodeId, leaderLine?: string): Actor
       ? [disk(text.value.figure.onDisk(command))]
       : [
           { ...disk(leaderLine), tone: findValueTone(command) ?? 'plain', isBold: true },
-          countTowardsQuorum('copies', copies, majority(run.voters.length)),
+          countInWords('copies', copies, majority(run.voters.length)),
         ];
   return { ...node, details: [...(node.details ?? []), ...lines] };
 }
@@ -127,7 +116,7 @@ function drawCluster(
   const [leader = '', follower = '', lagging = ''] = run.voters;
   const actors = [
     { ...run.client(clientNode), x: 0.07, y: 0.16 },
-    { ...describeStorage(run, leader, leaderLine), x: 0.66, y: 0.16 },
+    { ...describeStorage(run, leader, leaderLine), x: 0.7, y: 0.16, card: { width: 148, rowCount: 4 } },
     { ...describeStorage(run, follower), x: 0.16, y: 0.9 },
     { ...describeStorage(run, lagging), x: 0.85, y: 0.9 },
   ];

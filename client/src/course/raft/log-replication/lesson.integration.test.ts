@@ -9,7 +9,7 @@ testLesson('the leader is the first to append an entry, and the first to apply i
   const voters = [leader, follower, lagging];
   const storing = (step: 'append' | 'predict') =>
     voters.filter((node) => at(step).observe(node)?.detail['durableIndex'] === 2);
-  const applying = (step: 'predict' | 'applied' | 'notified' | 'conclusion') =>
+  const applying = (step: 'predict' | 'applied' | 'conclusion') =>
     voters.filter((node) => at(step).observe(node)?.appliedIndex === 2);
   expect(at('log').labels.join()).not.toContain('tea');
   expect(storing('append')).toEqual([leader]);
@@ -31,10 +31,10 @@ testLesson('the leader is the first to append an entry, and the first to apply i
       '3. AppendEntries',
       '4. stored',
       '5. OK',
-      '2/2',
+      '2 copies',
     ]),
   );
-  expect(applying('notified')).toEqual([leader, follower]);
+  expect(at('conclusion').labels).toContain('commit index 2');
   expect(applying('conclusion')).toEqual(voters);
 
   const digests = at('conclusion').events.flatMap((event) =>
@@ -43,10 +43,15 @@ testLesson('the leader is the first to append an entry, and the first to apply i
   expect(new Set(digests).size).toBe(1);
 });
 
-testExperiment(logReplication, ({ value, result, run }) => {
+testExperiment(logReplication, ({ value, result, run, labels }) => {
   const [leader = '', ...survivors] = run.voters;
   expect(result.outcome).toBe({ oneDisk: 'lost', twoDisks: 'unconfirmed', replied: 'confirmed' }[value]);
   expect(run.getClientExchange(leader)).toHaveLength(value === 'replied' ? 2 : 1);
+  expect(labels.filter((label) => label.endsWith('on disk'))).toEqual([
+    'tea on disk',
+    'soup on disk',
+    'soup on disk',
+  ]);
   for (const node of survivors)
     expect(run.log(node).cells.map(({ text }) => text)).toEqual(
       value === 'oneDisk' ? ['pizza', 'soup'] : ['pizza', 'tea', 'soup'],

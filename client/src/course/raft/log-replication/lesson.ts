@@ -6,7 +6,7 @@ import { exampleValues } from '../../../ui/text/example-values.js';
 import { campaign, countdownSpeed } from '../elections.js';
 import { commit, startRaft, untilApplied, untilStored } from '../set-up.js';
 import prose from './en.md';
-import { drawCatchUp, drawCommitNotice, drawTrial, drawWrite, entryIndex } from './figures.js';
+import { drawCommitNotice, drawTrial, drawWrite, entryIndex } from './figures.js';
 import { text } from './text.js';
 
 const commonFacts = { leader: String, follower: String, lagging: String, pizza: String, tea: String };
@@ -29,8 +29,7 @@ export const logReplication = defineLesson({
     append: { figure: drawWrite },
     predict: { figure: drawWrite, answer: 'leader' },
     applied: { figure: drawWrite },
-    notified: { figure: drawCommitNotice },
-    conclusion: { figure: drawCatchUp },
+    conclusion: { figure: drawCommitNotice },
     explore: {},
   },
   facts: {
@@ -38,7 +37,6 @@ export const logReplication = defineLesson({
     append: commonFacts,
     predict: commonFacts,
     applied: commonFacts,
-    notified: commonFacts,
     explore: commonFacts,
     conclusion: commonFacts,
   },
@@ -69,13 +67,9 @@ export const logReplication = defineLesson({
     await toLagging.release();
     await stage.resume();
     await untilApplied(stage, entryIndex, [leader]);
-    yield { step: 'applied', facts };
+    yield { step: 'applied', facts, task: { action: 'reopenTab', nodes: [lagging] } };
 
     await notice.release();
-    await stage.resume();
-    await untilApplied(stage, entryIndex, [follower]);
-    yield { step: 'notified', facts, task: { action: 'reopenTab', nodes: [lagging] } };
-
     await stage.setSpeed(watchingSpeed);
     await stage.resume();
     await untilApplied(stage, entryIndex, voters);

@@ -40,7 +40,6 @@ export const membershipChange = defineLesson({
   },
   steps: {
     disjoint: { figure: drawDisjointMajorities },
-    joint: { figure: drawChange },
     predict: { figure: drawConfigurations, answer: 'rival' },
     blocked: { figure: drawChange },
     conclusion: { figure: drawCommits },
@@ -48,7 +47,6 @@ export const membershipChange = defineLesson({
   },
   facts: {
     disjoint: { leader: String, follower: String, fourth: String, fifth: String },
-    joint: { leader: String },
     predict: { leader: String, follower: String, rival: String },
     blocked: { leader: String, rival: String },
     explore: { leader: String },
@@ -60,8 +58,6 @@ export const membershipChange = defineLesson({
 
     await stage.setSpeed(watchingSpeed);
     const appends = await beginChange(stage, nodes);
-    yield { step: 'joint', facts: { leader } };
-
     await partition(stage, nodes, appends);
     yield { step: 'predict', facts: { leader, follower, rival } };
 

@@ -3,19 +3,15 @@ import type { Figure } from '../../../figure/figure.js';
 import type { Actor } from '../../../figure/parts/actor.js';
 import type { Arrow } from '../../../figure/parts/arrow.js';
 import { type Detail, disk } from '../../../figure/parts/details.js';
-import type { LocalEvent } from '../../../figure/parts/lanes.js';
 import { network } from '../../../figure/parts/network.js';
-import type { Row, Sequence } from '../../../figure/parts/sequence.js';
 import type { TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
-import { getValueTone } from '../../../figure/value-tone.js';
 import { zabFigureText } from '../../text.js';
 import {
   countAcks,
   describeClientExchange,
   describeMessages,
   describeNode,
-  drawExchange,
   drawHistories,
   hasStored,
   labelMessages,
@@ -31,16 +27,6 @@ export function drawDelay(run: TracedRun): Figure {
   return drawNodes(run, [...request, ...describeProposals(run)]);
 }
 
-export function drawElection(run: TracedRun): Figure {
-  const { elected, follower } = getRoles(run);
-  const votes = run.messages('Notification').filter(({ from, to }) => from === follower && to === elected);
-  const label = text.value.figure.vote(run.nameOf(elected));
-  return drawNodes(
-    run,
-    labelMessages(isProspectiveLeader(run, elected) ? votes.slice(-1) : [], () => label),
-  );
-}
-
 export function drawNewEpoch(run: TracedRun): Figure {
   const labels = text.value.figure;
   const arrows = [
@@ -50,7 +36,7 @@ export function drawNewEpoch(run: TracedRun): Figure {
   return drawNodes(run, arrows);
 }
 
-/** Draws the follower's report of its history, and the prospective leader's choice. */
+/** Draws the follower's promise with the end of its history, and the prospective leader's choice. */
 export function drawReport(run: TracedRun): Figure {
   const { elected } = getRoles(run);
   const labels = text.value.figure;
@@ -58,15 +44,11 @@ export function drawReport(run: TracedRun): Figure {
   const isCompared = reports.some(({ fate }) => fate === 'delivered');
   return drawNodes(
     run,
-    labelMessages(reports, () => `${labels.emptyHistory}\nACK-E`),
-    (node) => [
-      describeEpoch(run, node),
-      node === elected && isCompared && { text: labels.adopted, tone: 'plain', isBold: true },
-    ],
+    labelMessages(reports, ({ summary }) => `${labels.promise(String(summary['last']))}\nACK-E`),
+    (node) => node === elected && isCompared && { text: labels.adopted, tone: 'plain', isBold: true },
   );
 }
 
-/** Omits the epochs, because the learner must work out that they decide. */
 export function drawQuestion(run: TracedRun): Figure {
   const { former } = getRoles(run);
   const [, late] = listTransactions(run);
@@ -75,58 +57,53 @@ export function drawQuestion(run: TracedRun): Figure {
     tone: 'plain' as const,
     isBold: true,
   };
-  return drawNodes(run, describeProposals(run).map(showAsReady), (node) => [node !== former && question]);
+  return drawNodes(run, describeLateProposals(run), (node) => node !== former && question);
 }
 
 export function drawRejection(run: TracedRun): Figure {
-  const { former } = getRoles(run);
-  const [, late] = listTransactions(run);
-  const outcomes = describeOutcomes(run);
-  const count = late && outcomes.length > 0 && countAcks(run, describeMessages(run, 'Ack', late));
-  return drawNodes(run, describeProposals(run).map(showAsReady), (node) => [
-    describeEpoch(run, node),
-    node === former ? count : outcomes.find(({ at }) => at === node),
-  ]);
+  return drawNodes(run, describeLateProposals(run), (node) => describeOutcome(run, node));
 }
 
-/** Draws the old leader's proposal, the discovery that has overtaken it, and the consequences. */
+/** Draws the old leader's proposal to the follower, and numbers its consequences. */
 export function drawTrial(run: TracedRun): Figure {
   const [{ former, elected, follower }, [, late]] = [getRoles(run), listTransactions(run)];
-  if (late === undefined) return drawRows(run, []);
-  const { request, reply } = describeClientExchange(run, former, late);
-  const [acks, outcomes] = [describeMessages(run, 'Ack', late), describeOutcomes(run)];
+  if (late === undefined) return drawNodes(run, []);
   const truncations = run.messages('Trunc').filter(({ from, to }) => from === elected && to === follower);
-  return drawRows(run, [
-    request,
-    [
-      { at: former, text: text.value.figure.delayed, tone: getValueTone(late.command), paint: 'dashed' },
-      ...labelMessages(listNewEpochs(run), ({ epoch }) => `NEWEPOCH ${epoch}`),
-    ],
-    describePromises(run),
-    { rows: [describeProposals(run).map(showAsReady), outcomes] },
-    acks,
-    outcomes.length > 0 ? [{ ...countAcks(run, acks), at: former }] : [],
-    markAsFault(reply),
-    markAsFault(labelMessages(truncations, () => text.value.figure.truncate(late.command))),
-  ]);
+  const faults = [
+    ...describeClientExchange(run, former, late).reply,
+    ...labelMessages(truncations, () => text.value.figure.truncate(late.command)),
+  ];
+  const arrows = [
+    ...describeLateProposals(run).filter(({ to }) => to === follower),
+    ...describeMessages(run, 'Ack', late).map((ack) => ({ ...ack, label: 'ACK' })),
+    ...faults.map((arrow): Arrow => ({ ...arrow, tone: 'fault' })),
+  ].map((arrow, i) => ({ ...arrow, label: `${i + 1}. ${arrow.label}` }));
+  return drawNodes(run, arrows, (node) => describeOutcome(run, node));
 }
 
 /** Draws the old leader and its client on the left, and the other two nodes on the right. */
 function drawNodes(
   run: TracedRun,
   arrows: readonly Arrow[],
-  getDetails = (node: NodeId): NonNullable<Actor['details']> => [describeEpoch(run, node)],
+  getLastLine?: (node: NodeId) => Detail | false | undefined,
 ): Figure {
   const { former, elected, follower } = getRoles(run);
+  const labels = text.value.figure;
+  const isReplaced = run.observe(elected)?.role === 'prospective-leader';
+  const roles = {
+    [former]: isReplaced ? labels.oldLeader : labels.leader,
+    [elected]: isReplaced ? labels.prospectiveLeader : labels.follower,
+  };
   const describe = (node: NodeId): Actor => ({
     ...describeNode(run, node),
-    details: [isProspectiveLeader(run, node) && text.value.figure.prospectiveLeader, ...getDetails(node)],
+    ...(isReplaced && { isLeader: node === elected }),
+    details: [roles[node] ?? labels.follower, describeEpoch(run, node), getLastLine?.(node)],
   });
   const actors = [
-    { ...describe(former), x: 0, y: 0, card: { width: 124, rowCount: 2 } },
+    { ...describe(former), x: 0, y: 0, card: { width: 136, rowCount: 3 } },
     { ...run.client(''), x: 0.16, y: 0.9 },
     { ...describe(elected), x: 0.72, y: 0, card: { width: 146, rowCount: 3 } },
-    { ...describe(follower), x: 0.72, y: 1, card: { width: 146, rowCount: 2 } },
+    { ...describe(follower), x: 0.72, y: 1, card: { width: 146, rowCount: 3 } },
   ];
   return [
     network({
@@ -139,16 +116,15 @@ function drawNodes(
   ];
 }
 
-function isProspectiveLeader(run: TracedRun, node: NodeId): boolean {
-  return run.observe(node)?.role === 'prospective-leader';
-}
-
 /** Returns the last epoch that a node has accepted, with a disk if it is the new one. */
 function describeEpoch(run: TracedRun, node: NodeId): Detail | undefined {
   const epoch = run.observe(node)?.epoch;
   if (epoch === undefined) return undefined;
   const label = zabFigureText.value.epoch(epoch);
-  return describePromises(run).some(({ at }) => at === node) ? disk(label) : { text: label };
+  const hasPromised = run
+    .notes('epoch-promised', node)
+    .some(({ data }) => data['to'] === getRoles(run).elected);
+  return hasPromised ? disk(label) : { text: label };
 }
 
 function describeProposals(run: TracedRun): readonly Arrow[] {
@@ -156,21 +132,26 @@ function describeProposals(run: TracedRun): readonly Arrow[] {
   return late === undefined ? [] : describeMessages(run, 'Propose', late);
 }
 
-/** Returns what each node has done with the delayed proposal, once it has arrived. */
-function describeOutcomes(run: TracedRun): readonly LocalEvent[] {
-  const [{ elected, follower }, [, late]] = [getRoles(run), listTransactions(run)];
-  return describeProposals(run).flatMap(({ to, fate }): readonly LocalEvent[] => {
-    const state = run.observe(to);
-    if (late === undefined || fate !== 'delivered' || state === undefined) return [];
-    if (hasStored(run, to, late)) return [{ ...disk(late.command, 'fault'), at: to }];
-    if (state.lastIndex >= late.index) return [];
-    // Switching the rule off affects only followers.
-    if (to === elected && hasStored(run, follower, late))
-      return [{ at: to, text: text.value.figure.notFollower }];
-    return [
-      { at: to, text: text.value.figure.rejected(late.epoch, state.epoch), tone: 'plain', isBold: true },
-    ];
-  });
+/** Returns the delayed proposals with their epoch, which decides what happens to them. */
+function describeLateProposals(run: TracedRun): readonly Arrow[] {
+  const epoch = zabFigureText.value.epoch(listTransactions(run)[1]?.epoch ?? 0);
+  return describeProposals(run).map((arrow) => ({
+    ...showAsReady(arrow),
+    label: `${arrow.label}\n${epoch}`,
+  }));
+}
+
+/** Returns what a node has done with the delayed proposal, or the old leader's count of ACKs, once it has arrived. */
+function describeOutcome(run: TracedRun, node: NodeId): Detail | undefined {
+  const [state, [, late]] = [run.observe(node), listTransactions(run)];
+  const receivers = describeProposals(run).flatMap(({ to, fate }) => (fate === 'delivered' ? to : []));
+  if (late === undefined || state === undefined || receivers.length === 0) return undefined;
+  if (node === getRoles(run).former) return countAcks(run, describeMessages(run, 'Ack', late));
+  if (!receivers.includes(node)) return undefined;
+  const { rejected, unchecked } = text.value.figure;
+  return hasStored(run, node, late) || state.lastIndex >= late.index
+    ? { text: unchecked(late.epoch, state.epoch), tone: 'fault', isBold: true }
+    : { text: rejected(late.epoch, state.epoch), tone: 'plain', isBold: true };
 }
 
 function getRoles(run: TracedRun): Record<'former' | 'elected' | 'follower', NodeId> {
@@ -186,22 +167,4 @@ function listReceived(run: TracedRun, kind: string): readonly TracedMessage[] {
 function listNewEpochs(run: TracedRun): readonly TracedMessage[] {
   const { elected } = getRoles(run);
   return run.messages('LeaderInfo').filter(({ from }) => from === elected);
-}
-
-function describePromises(run: TracedRun): readonly LocalEvent[] {
-  const { elected } = getRoles(run);
-  return run.notes('epoch-promised').flatMap(({ node, data }) => {
-    const epoch = Number(data['term']);
-    return data['to'] === elected ? { ...disk(zabFigureText.value.accepted(epoch)), at: node } : [];
-  });
-}
-
-function markAsFault(row: Row): Row {
-  return row.map((item) => ({ ...item, tone: 'fault' }));
-}
-
-function drawRows(run: TracedRun, rows: Sequence['rows']): Figure {
-  const { former, elected, follower } = getRoles(run);
-  const nodes = [former, follower, elected];
-  return drawExchange(run, nodes, rows, drawHistories(run, nodes, 2));
 }

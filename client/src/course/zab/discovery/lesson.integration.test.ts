@@ -7,19 +7,22 @@ import { zabDiscovery } from './lesson.js';
 testLesson('nodes that have accepted a new epoch reject older ones', zabDiscovery, (at) => {
   const { former, elected, follower } = at('predict').facts;
   const nodes = [former, elected, follower];
-  const getEpochs = (step: 'elected' | 'newEpoch') => nodes.map((node) => at(step).observe(node)?.epoch);
-  expect(getEpochs('elected')).toEqual([1, 1, 1]);
-  expect(at('elected').observe(elected)?.role).toBe('prospective-leader');
+  const getEpochs = (step: 'delayed' | 'newEpoch') => nodes.map((node) => at(step).observe(node)?.epoch);
+  expect(getEpochs('delayed')).toEqual([1, 1, 1]);
+  expect(at('newEpoch').observe(elected)?.role).toBe('prospective-leader');
   expect(getEpochs('newEpoch')).toEqual([1, 2, 2]);
   expect(at('newEpoch').labels).toEqual(expect.arrayContaining(['last epoch 1', 'new epoch 2', 'epoch 2']));
 
   const report = at('report').events.findLast(
     (event) => event.type === 'delivered' && event.info.kind === 'AckEpoch',
   );
-  expect(report).toMatchObject({ from: follower, info: { summary: { currentEpoch: 1, last: '(0, 0)' } } });
+  expect(report).toMatchObject({ from: follower, info: { summary: { currentEpoch: 1, last: '(1, 1)' } } });
   expect(at('newEpoch').observe(elected)?.detail).toMatchObject({ currentEpoch: 1, lastZxid: '(1, 1)' });
-  expect(at('report').labels).toEqual(expect.arrayContaining(['my history is empty', 'keeps own history']));
-  expect(at('predict').labels.join()).not.toContain('epoch');
+  expect(at('report').labels).toEqual(
+    expect.arrayContaining(['promise, last zxid (1, 1)', 'keeps own history']),
+  );
+  expect(at('predict').labels).toEqual(expect.arrayContaining(['epoch 1', 'epoch 2', 'old leader']));
+  expect(at('predict').labels.join()).not.toContain('reject');
 
   const countReceivers = (step: 'predict' | 'rejected') =>
     at(step).events.filter(
@@ -28,18 +31,19 @@ testLesson('nodes that have accepted a new epoch reject older ones', zabDiscover
     ).length;
   expect([countReceivers('predict'), countReceivers('rejected')]).toEqual([0, 2]);
   expect(at('rejected').labels).toEqual(
-    expect.arrayContaining(['epoch 2', 'PROPOSAL tea', '1 < 2: reject', '1/2 ACKs']),
+    expect.arrayContaining(['epoch 2', 'PROPOSAL tea', '1 < 2: reject', '1 ACK, needs 2']),
   );
 
   const { observe } = at('rejected');
-  expect(nodes.map((node) => observe(node)?.lastIndex)).toEqual([2, 1, 0]);
+  expect(nodes.map((node) => observe(node)?.lastIndex)).toEqual([2, 1, 1]);
   expect(observe(former)).toMatchObject({ role: 'leading', commitIndex: 1 });
 });
 
 testExperiment(zabDiscovery, ({ value, result, run, labels }) => {
   const isOff = value === 'off';
   expect(result.isViolation).toBe(isOff);
-  expect(labels.includes('delete tea')).toBe(isOff);
+  expect(labels.includes('4. delete tea')).toBe(isOff);
+  expect(labels).toContain(isOff ? '1 < 2, but accepts' : '1 < 2: reject');
   expect(run.messages('ClientResponses').filter(({ answer }) => answer === 'yes')).toHaveLength(
     isOff ? 2 : 1,
   );

@@ -15,15 +15,7 @@ import {
   untilPhase,
 } from '../set-up.js';
 import prose from './en.md';
-import {
-  drawDelay,
-  drawElection,
-  drawNewEpoch,
-  drawQuestion,
-  drawRejection,
-  drawReport,
-  drawTrial,
-} from './figures.js';
+import { drawDelay, drawNewEpoch, drawQuestion, drawRejection, drawReport, drawTrial } from './figures.js';
 import { text } from './text.js';
 
 /** The experiment's timeouts. A follower abandons a leader that is silent for `syncLimit` ticks. */
@@ -42,7 +34,6 @@ export const zabDiscovery = defineLesson({
   },
   steps: {
     delayed: { figure: drawDelay },
-    elected: { figure: drawElection },
     newEpoch: { figure: drawNewEpoch },
     report: { figure: drawReport },
     predict: { figure: drawQuestion, answer: 'neither' },
@@ -51,21 +42,17 @@ export const zabDiscovery = defineLesson({
   },
   facts: {
     delayed: { former: String, tea: String },
-    elected: { former: String, elected: String },
     newEpoch: { elected: String, follower: String, epoch: Number },
-    report: { elected: String, follower: String, pizza: String },
+    report: { elected: String, follower: String, epoch: Number },
     predict: { former: String, elected: String, follower: String, tea: String },
     rejected: { former: String, elected: String, oldEpoch: Number, epoch: Number, tea: String },
-    explore: { tea: String },
+    explore: { former: String, elected: String, follower: String, tea: String },
   },
   async *play(stage) {
-    const { pizza, tea } = exampleValues.value;
+    const { tea } = exampleValues.value;
     const [former, elected, follower] = await startZab(stage, 3);
-    const backlog = [];
-    for (const kind of ['Propose', 'Commit'])
-      backlog.push(await stage.hold({ event: 'send', kind, to: [follower] }, [former]));
-    const { proposals, index } = await delayProposal(stage, former, [elected]);
     const others = [elected, follower];
+    const { proposals, index } = await delayProposal(stage, former, others);
     const oldEpoch = getEpoch(stage, former);
     yield { step: 'delayed', facts: { former, tea } };
 
@@ -74,8 +61,6 @@ export const zabDiscovery = defineLesson({
     await stage.setFaults(createLinkCutFaults([former], others));
     await stage.resume();
     await untilPhase(stage, others, 'discovery');
-    yield { step: 'elected', facts: { former, elected } };
-
     await stage.setSpeed(closeUpSpeed);
     await lastEpoch.release();
     await stage.resume();
@@ -86,16 +71,16 @@ export const zabDiscovery = defineLesson({
     await report.release();
     await stage.resume();
     await untilPhase(stage, [elected], 'synchronization');
-    yield { step: 'report', facts: { elected, follower, pizza } };
+    yield { step: 'report', facts: { elected, follower, epoch } };
 
     await stage.setFaults([]);
     yield { step: 'predict', facts: { former, elected, follower, tea } };
 
-    for (const hold of [...backlog, proposals]) await hold.release();
+    await proposals.release();
     await stage.resume();
     await untilProposalReceived(stage, others, index);
     yield { step: 'rejected', facts: { former, elected, oldEpoch, epoch, tea } };
-    yield { step: 'explore', facts: { tea } };
+    yield { step: 'explore', facts: { former, elected, follower, tea } };
   },
   experiment: {
     control: 'rule',
@@ -106,6 +91,7 @@ export const zabDiscovery = defineLesson({
       const unsafeDisabledRules = rule === 'off' ? ['reject-older-epochs'] : [];
       const [former, elected, follower] = await startZab(stage, 3, { ...shortTimeouts, unsafeDisabledRules });
       const { proposals, index } = await delayProposal(stage, former, [elected, follower]);
+      await stage.hold({ event: 'send', kind: 'Propose', to: [elected] }, [former]);
       await replaceSilentLeader(stage, former, elected, follower);
       yield;
 
