@@ -190,11 +190,11 @@ describe('in a class of forty', () => {
 
   it('gossip reaches every tab', async () => {
     const sim = createSimulatedRoom(40, 1, { isFast: true });
-    const { firstRound, spread, conclusion } = await teachToEnd(sim, getEntry('gossip'));
-    expect(firstRound).toMatchObject({ fanOut: 2 });
+    const { predict, spread, conclusion } = await teachToEnd(sim, getEntry('gossip'));
+    expect(predict).toMatchObject({ fanOut: 2 });
     expect(Number(spread?.['reached']) + Number(spread?.['missed'])).toBe(40);
     const deliverers = listDeliverers(sim.host.quorate.trace(), String(conclusion?.['message']));
-    expect(new Set([firstRound?.['sender'], ...deliverers]).size).toBe(40);
+    expect(new Set([predict?.['sender'], ...deliverers]).size).toBe(40);
   });
 });
 
