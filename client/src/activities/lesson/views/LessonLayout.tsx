@@ -101,7 +101,7 @@ function chooseScrollTop(isPlaying: boolean, isUnread: boolean): number {
   const aboveControl = measure(control, 'top') - (isPinned ? sceneBottom : 0);
   // The takeaway takes the place of the experiment's instructions. The control stays, for the next trial.
   if (isPinned && document.querySelector('.takeaway[open]') !== null)
-    return Math.max(aboveControl, measure('.takeaway', 'bottom') - innerHeight);
+    return Math.max(aboveControl, measure('.takeaway p', 'bottom') - innerHeight);
   const end = document.querySelector('.takeaway:not([open])') === null ? '.lesson-step' : '.experiment';
   const isAnswered = document.querySelector('.step-question:enabled [aria-pressed="true"]') !== null;
   // Until the reader has answered, the text above a question matters more than the poll's status below it.
