@@ -79,9 +79,11 @@ test('a lesson, a lab and the record take at most 20 clicks, all in view, and ea
     for (const page of [teacher, projector])
       await expect(page.getByText('1 of 3 answered')).toBeInViewport({ ratio: 0.99 });
     await expect(teacher.locator('.answer-count')).toHaveCount(0);
-    await getButton(teacher, 'Show the votes and the answer').click();
+    await getButton(teacher, 'Show the votes').click();
     await expect(teacher.locator('.answer-count')).toHaveText(['1', '0', '0', '0']);
     for (const page of [projector, ada]) await expect(page.locator('.answer-count')).toHaveCount(0);
+    await expect(teacher.locator('.right-answer')).toHaveCount(0);
+    await getButton(teacher, 'Show the answer').click();
     for (const part of ['.lesson-poll .distribution', '.right-answer', '.answer-key > [data-correct="true"]'])
       await expect(teacher.locator(part)).toBeInViewport({ ratio: 0.99 });
     await click('Discuss');

@@ -101,7 +101,7 @@ test('in election-restriction, a student closes their tab and another answers, w
   await expect(projector.getByText('1 of 1 answered')).toBeVisible();
   await expect(teacher.getByText('Opinions differ.')).toHaveCount(0);
   await expect(teacher.locator('.answer-key, .right-answer, .answer-count')).toHaveCount(0);
-  await teacher.getByRole('button', { name: 'Show the votes' }).click();
+  await teacher.getByRole('button', { name: 'Show the answer' }).click();
   await expect(teacher.locator('.answer-key dt').first()).toContainText('The answer: C. Only ');
   await expect(teacher.locator('.lesson-poll .distribution')).toBeInViewport({ ratio: 0.99 });
   await expect(teacher.locator('.right-answer .answer-count')).toHaveText('0');
@@ -208,7 +208,7 @@ test('a volunteer returns to answer, and every page follows Back and the teacher
   await volunteer.goto(volunteerUrl);
   await volunteer.getByRole('button', { name: /Only / }).last().click();
   await expect(projector.getByText('1 of 2 answered')).toBeVisible();
-  await teacher.getByRole('button', { name: 'Show the votes' }).click();
+  await teacher.getByRole('button', { name: 'Show the answer' }).click();
 
   await teacher.keyboard.press('ArrowLeft');
   for (const page of [projector, volunteer]) {

@@ -8,13 +8,15 @@ type Props = {
   readonly title?: string;
   /** The number of the class plan's item whose wording applies. */
   readonly plan?: number | undefined;
+  readonly class?: string;
 };
 
 /** Opens a teacher's sheet in a new tab, so that this one stays in the room. */
-export function SheetLink({ id, title, plan }: Props) {
+export function SheetLink({ id, title, plan, class: className }: Props) {
   const { sheet } = groupsText.value;
   return (
     <a
+      class={className}
       href={formatRoute('sheet', { sheet: id, plan })}
       target="_blank"
       rel="noopener"

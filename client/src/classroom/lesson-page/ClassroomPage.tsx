@@ -16,6 +16,7 @@ import { languageCodes } from '../../ui/text/language.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { getCurrentGroup, getRoomInfo, isStudyGroup, isTeacher } from '../../workbench/stores/room.js';
 import { groupText } from '../../workbench/stores/text.js';
+import { endActivity } from '../end-activity/feature.js';
 import {
   type ClassLesson,
   findAssignedLesson,
@@ -253,6 +254,7 @@ function LessonButtons({ lesson, experiment }: LessonButtonsProps) {
         <ActionButton action={createSkipAction(lesson)} />
         <ActionButton action={createRerunAction(lesson, () => text.restart, { step: 1 })} />
         {isLed && <ActionButton action={createExportAction(lesson)} />}
+        {isLed && <ActionButton action={endActivity} />}
       </Menu>
       <ActionButton action={createBackAction(lesson)} />
       {!isLed && isLastStep(getShownLesson(lesson)) && (

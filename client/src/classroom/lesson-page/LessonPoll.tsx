@@ -18,14 +18,15 @@ import './classroom.css';
 
 type Props = { readonly lesson: ClassLesson };
 
-/**
- * Shows the current step's question once its poll has been opened. Given the index of the `correctChoice`, it
- * shows the teacher that choice and the votes so far.
- */
-export function LessonPoll({
-  lesson,
-  correctChoice,
-}: Props & { readonly correctChoice?: number | undefined }) {
+type PollProps = Props & {
+  /** Whether the teacher sees the votes so far. */
+  readonly showsVotes?: boolean;
+  /** The index of the choice that is marked as correct among those votes. */
+  readonly correctChoice?: number | undefined;
+};
+
+/** Shows the current step's question once its poll has been opened. */
+export function LessonPoll({ lesson, showsVotes = false, correctChoice }: PollProps) {
   const stores = useStores();
   const { navigation } = stores;
   const text = pollsText.value;
@@ -46,8 +47,8 @@ export function LessonPoll({
   ];
   return (
     <div class="lesson-poll">
-      {correctChoice !== undefined && isTeaching(stores, lesson) && poll.counts !== null ? (
-        <Distribution poll={{ ...poll, correctChoice }} text={getText(scene)} />
+      {showsVotes && isTeaching(stores, lesson) && poll.counts !== null ? (
+        <Distribution poll={{ ...poll, correctChoice: correctChoice ?? null }} text={getText(scene)} />
       ) : (
         <StepQuestion
           isDense

@@ -15,6 +15,7 @@ import './classroom.css';
 export function TeacherAnswers({ lesson, scene }: { readonly lesson: ClassLesson; readonly scene: Scene }) {
   const text = classroomText.value;
   const { entry } = lesson;
+  const [showsVotes, setShowsVotes] = useState(false);
   const [isShown, setIsShown] = useState(false);
   const section = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
@@ -28,10 +29,18 @@ export function TeacherAnswers({ lesson, scene }: { readonly lesson: ClassLesson
     <section class="teacher-answers" ref={section}>
       <LessonPoll
         lesson={lesson}
+        showsVotes={showsVotes || isShown}
         correctChoice={isShown ? Object.keys(choices).indexOf(answer) : undefined}
       />
       <div aria-live="off">
-        <Button onClick={() => setIsShown(!isShown)}>{isShown ? text.hideAnswers : text.showAnswers}</Button>
+        <div class="buttons">
+          {!isShown && lesson.poll?.counts && (
+            <Button onClick={() => setShowsVotes(!showsVotes)}>
+              {showsVotes ? text.hideVotes : text.showVotes}
+            </Button>
+          )}
+          <Button onClick={() => setIsShown(!isShown)}>{isShown ? text.hideAnswer : text.showAnswer}</Button>
+        </div>
         {isShown && <AnswerKey choices={choices} answer={answer} />}
       </div>
     </section>

@@ -8,8 +8,10 @@ export const classroom: typeof classroomText.value = {
   listIntro:
     '레슨은 이 방의 탭에서 실행되고 모든 화면에 표시됩니다. 정답은 교사용 지도안에 있으니 미리 읽거나 인쇄해 두세요.',
   minutes: (count) => `${count}분`,
-  showAnswers: '응답 분포와 정답 보기',
-  hideAnswers: '응답 분포와 정답 숨기기',
+  showVotes: '응답 분포 보기',
+  hideVotes: '응답 분포 숨기기',
+  showAnswer: '정답 보기',
+  hideAnswer: '정답 숨기기',
   tabCount: (count) => `탭 ${count}개 필요`,
   settingUp: '클러스터를 준비하는 중…',
   start: '레슨 시작',

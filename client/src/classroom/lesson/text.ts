@@ -9,8 +9,10 @@ export const classroomText = defineText('classroom', {
   listIntro:
     'The lesson runs on the tabs in this room, and appears on every screen. Its sheet has the answers, to read or print beforehand.',
   minutes: (count: number) => `${count} min`,
-  showAnswers: 'Show the votes and the answer',
-  hideAnswers: 'Hide the votes and the answer',
+  showVotes: 'Show the votes',
+  hideVotes: 'Hide the votes',
+  showAnswer: 'Show the answer',
+  hideAnswer: 'Hide the answer',
   tabCount: (count: number) => `needs ${formatCount(count, 'tab')}`,
   settingUp: 'Setting up the cluster…',
   start: 'Start the lesson',

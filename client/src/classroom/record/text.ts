@@ -6,9 +6,9 @@ export const recordText = defineText('classRecord', {
   unfinished: (lacksQuorum = false): string => (lacksQuorum ? 'Not finished: no quorum' : 'Not finished'),
   recordParticipation: 'Record who takes part',
   recordParticipationTitle:
-    'Adds the students’ names to the class record. They see a notice, and their answers stay anonymous.',
+    'Adds the students’ names to the class record. They see a notice. Answers are only counted, by class or by group.',
   stopParticipation: 'Stop recording who takes part',
-  participationNotice: 'The teacher records who takes part, not their answers.',
+  participationNotice: 'The teacher records who takes part. Answers have no names.',
   nearlyFull: 'This browser will soon discard its oldest class record to make space.',
   notStored: 'This browser can’t store the class record. Save it before you reload or close this page.',
   anonymousNode: (number: number) => `Node ${number}`,

@@ -12,6 +12,7 @@ import { recordText } from '../../record/text.js';
 import { showOverview } from '../actions.js';
 import { describeActivity } from '../activity.js';
 import { showGroupPage } from '../group-page.js';
+import { SheetLink } from '../SheetLink.js';
 import { groupResultsText, groupsText } from '../text.js';
 import { countTotals, findComparedActivity, isAnswerKnown, isLab, listGroupNumbers } from './comparison.js';
 import { isQuestionClosed } from './results.js';
@@ -66,6 +67,7 @@ export function ResultsPage({ page }: { readonly page: ResultsChoice }) {
     );
   const controls = (
     <>
+      {activity?.lab && <SheetLink id={activity.lab} class="button" />}
       <ActionButton action={showOverview} />
       {/* After the activity, the top bar has this button. */}
       {running !== undefined && <ActionButton action={saveRecord} />}

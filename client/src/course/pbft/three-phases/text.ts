@@ -46,6 +46,7 @@ export const text = defineText('threePhasesLesson', {
       conclusion: (request: string) => `Even in this worst case, #1 stays ${request}.`,
     },
     silent: 'silent',
-    replies: (count: number, needed: number) => `${count} matching replies, f + 1 = ${needed} needed`,
+    replies: (count: number, needed: number) =>
+      `${count} matching ${count === 1 ? 'reply' : 'replies'}, f + 1 = ${needed} needed`,
   },
 });
