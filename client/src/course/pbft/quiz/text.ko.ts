@@ -49,7 +49,7 @@ export const pbftQuiz: typeof text.value = {
   rules: {
     prePrepare: {
       statement:
-        '프라이머리가 보낸 현재 뷰의 PRE-PREPARE만, 뷰와 순번마다 하나씩 수락합니다. 새 뷰는 유효한 NEW-VIEW를 수락해야 시작되며, 거기 담긴 제안은 PRE-PREPARE로 칩니다. NEW-VIEW에는 그 뷰를 요청한 레플리카 2f + 1개의 VIEW-CHANGE가 있어야 하고, 그중 하나라도 보고한 순번에는 가장 높은 뷰에서 prepared가 된 요청을 다시 제안해야 합니다.',
+        '프라이머리가 보낸 현재 뷰의 PRE-PREPARE만, 뷰와 순번마다 하나씩 수락합니다. 새 뷰는 유효한 NEW-VIEW를 수락해야 시작되며, 거기 담긴 제안은 PRE-PREPARE로 칩니다. NEW-VIEW에는 그 뷰를 요청한 레플리카 2f + 1개의 VIEW-CHANGE가 있어야 하고, 보고된 요청마다 유효한 증거가 있어야 합니다. 그중 하나라도 보고한 순번에는 가장 높은 뷰에서 prepared가 된 요청을 다시 제안해야 합니다.',
       source: `${paper} 4.2절, 4.4절`,
     },
     prepared: {

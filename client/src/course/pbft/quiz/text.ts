@@ -46,7 +46,7 @@ export const text = defineText('pbftQuiz', {
   rules: {
     prePrepare: {
       statement:
-        'Accept a PRE-PREPARE only for your view, from its primary, and only one digest per view and sequence number. A new view begins only with a valid NEW-VIEW, whose proposals count as PRE-PREPAREs. It needs VIEW-CHANGEs for that view from 2f + 1 replicas. For each number that any of them reports, it must re-propose the request prepared in the highest view.',
+        'Accept a PRE-PREPARE only for your view, from its primary, and only one digest per view and sequence number. A new view begins only with a valid NEW-VIEW, whose proposals count as PRE-PREPAREs. It needs VIEW-CHANGEs for that view from 2f + 1 replicas, with a valid proof of every request that they report. For each number that any of them reports, it must re-propose the request prepared in the highest view.',
       source: `${paper}, sections 4.2 and 4.4`,
     },
     prepared: {

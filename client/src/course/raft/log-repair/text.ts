@@ -3,7 +3,7 @@ import { defineText } from '../../../ui/text/language.js';
 
 export const labels = defineText('logRepairLabels', {
   append: (commands: string, index: number, term: number) =>
-    `Append ${commands || 'nothing'} after entry ${index} (t${term})`,
+    `${commands === '' ? 'Empty Append' : `Append ${commands}`} after entry ${index} (t${term})`,
   missing: (index: number) => `rejected: no entry ${index}`,
   otherTerm: (index: number, term: number) => `rejected: entry ${index} is t${term}`,
   accepted: 'accepted',

@@ -85,7 +85,7 @@ export const zabQuiz: typeof text.value = {
     },
     proposal: {
       statement:
-        '마지막으로 수락한 에포크의 리더와 동기화를 마친 뒤, 그 에포크의 제안만 받습니다. zxid 순서대로 디스크에 기록하고 ACK를 보냅니다.',
+        '마지막으로 수락한 에포크의 리더와 동기화를 마친 뒤, 그 에포크의 제안만 받습니다. 하나도 건너뛰지 않고 zxid 순서대로 디스크에 기록한 뒤 ACK를 보냅니다.',
       source: `${paper}, 3단계`,
     },
     commit: {

@@ -84,7 +84,7 @@ export const text = defineText('zabQuiz', {
     },
     proposal: {
       statement:
-        'Store and then acknowledge proposals in zxid order, and only those of the epoch that you last accepted, once its leader has synchronized you.',
+        'Store and then acknowledge proposals in zxid order, without skipping any. Accept only those of the epoch that you last accepted, once its leader has synchronized you.',
       source: `${paper}, phase 3`,
     },
     commit: {
