@@ -49,6 +49,8 @@ export class GroupReportBuilder {
       call: this.#measure('call', group.isCalling, group.number),
     };
     const { pictures } = room.groupReports;
+    // The latest picture was drawn while the group still had its quorum.
+    if (durationsMs.noQuorum === 0) pictures.play = null;
     // A picture of a secret run would disclose this node's role.
     const isStuck = group.lab?.phase === 'play' && durationsMs.noQuorum !== null && !isRunSecret(entry);
     const progress = {

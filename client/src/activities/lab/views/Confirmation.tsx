@@ -1,6 +1,5 @@
 import { Button } from '../../../ui/Button.js';
 import { Menu, type Submenu } from '../../../ui/Menu.js';
-import { findNextUnsolved } from '../progress.js';
 import { labsText } from '../text.js';
 import type { LabViewProps } from './lab-view.js';
 
@@ -39,17 +38,16 @@ export function RestartRound({ view, ...props }: LabViewProps & Pick<Props, 'as'
   );
 }
 
-/** The button that opens the next round that is not solved yet. */
-export function SkipRound({ view, ...props }: LabViewProps & Pick<Props, 'as' | 'title'>) {
-  const { driver } = view;
+type SkipProps = LabViewProps & Pick<Props, 'as' | 'title'> & { readonly to?: number };
+
+/** The button that opens the round with the number `to`, which is the next one by default. */
+export function SkipRound({ view, to, ...props }: SkipProps) {
   return (
     <Confirmation
       {...props}
       warning={labsText.value.warnings.skip}
       isShared={!view.isAlone}
-      onConfirm={() =>
-        view.intervene('skip', (seen) => driver.open(findNextUnsolved(driver.lab, seen), seen))
-      }
+      onConfirm={() => view.intervene('skip', (seen) => view.driver.open(to ?? seen.round + 1, seen))}
     />
   );
 }

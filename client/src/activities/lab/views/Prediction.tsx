@@ -3,7 +3,7 @@ import { ActionButton } from '../../../workbench/actions/action.js';
 import { toggleRoomCode } from '../../../workbench/actions/page-actions.js';
 import { TextWithTerms } from '../../glossary/TextWithTerms.js';
 import { StepQuestion } from '../../lesson/views/StepView.js';
-import { findOutcome, getOpenPrediction, getPredictions } from '../progress.js';
+import { findNextUnsolved, findOutcome, getOpenPrediction, getPredictions } from '../progress.js';
 import { labsText } from '../text.js';
 import { SkipRound } from './Confirmation.js';
 import type { LabViewProps } from './lab-view.js';
@@ -41,7 +41,9 @@ export function Prediction({ view }: LabViewProps) {
       {earlier?.isSolved && (
         <div class="lab-aside">
           <p class="lab-solved">✓ {text.alreadySolved}</p>
-          {view.hasControls && <SkipRound view={view} title={text.skipSolved} />}
+          {view.hasControls && (
+            <SkipRound view={view} title={text.skipSolved} to={findNextUnsolved(view.driver.lab, progress)} />
+          )}
         </div>
       )}
       <div class="lab-goal">

@@ -170,6 +170,7 @@ test('records that an unfinished run lacked a quorum, and its latest picture, un
   };
   expect(await draw('healthy')).toBeNull();
   expect(await readAfter(({ quorate }) => quorate.crash())).toEqual(['Not finished: no quorum']);
+  expect(findActivity(sim)?.questions[0]?.runs[0]?.picture).toBeNull();
   expect([await draw('stuck'), await draw(null), await draw('later')]).toEqual(['stuck', 'stuck', 'later']);
   const activity = findActivity(sim) ?? expect.fail('the comparison is missing');
   const question = activity.questions[0] ?? expect.fail('the round is missing');
