@@ -1,6 +1,6 @@
 import type { Sandbox } from '../../sdk/index.js';
 import { atStep, sends } from './cause.js';
-import type { Causes, Step } from './types.js';
+import type { Cause, Causes, Step } from './types.js';
 
 /**
  * Limits on the handlers' actions, computation (fuel) and JSON output in one run, per node. They are many times
@@ -14,8 +14,16 @@ const growthMs = 4_000;
 /** What one or more steps have used of each limit. */
 export type Cost = typeof limits;
 
-/** A sequence of steps, each of which sent the message that the next one received. `step` is the last. */
-export type Chain = { readonly step: Step; readonly trigger: Chain | null; readonly length: number };
+/**
+ * Summarises a sequence of steps, each of which sent the message that the next one received. The network keeps one
+ * for every message, so it contains neither node states nor the earlier steps.
+ */
+export type Chain = {
+  readonly last: Pick<Step, 'node' | 'timeMs' | 'input'>;
+  readonly length: number;
+  /** For each kind of step before the last, the first such step and the message that it sent. */
+  readonly firstByKind: ReadonlyMap<string, Cause>;
+};
 
 type Excess = {
   /** The key of its sentence in `HarnessText`. */
@@ -26,6 +34,20 @@ type Excess = {
 
 const resources = ['actions', 'characters', 'fuel', 'totalFuel'] as const;
 const createCost = (): Cost => ({ actions: 0, characters: 0, fuel: 0, totalFuel: 0 });
+
+/** Returns the chain that ends with a step. `trigger` ends with the step that sent its message, if there is one. */
+export function extendChain(trigger: Chain | null, { node, timeMs, input }: Step): Chain {
+  const last = { node, timeMs, input };
+  if (trigger === null || input.kind !== 'message') return { last, length: 1, firstByKind: new Map() };
+  const kind = getKind(trigger.last);
+  let { firstByKind } = trigger;
+  if (!firstByKind.has(kind))
+    firstByKind = new Map(firstByKind).set(
+      kind,
+      atStep('messageLoop', trigger.last, sends(input.message, node)),
+    );
+  return { last, length: trigger.length + 1, firstByKind };
+}
 
 /** Limits the work of one run. */
 export class RunBudget {
@@ -57,7 +79,7 @@ export class RunBudget {
     this.lastFuel += totalFuel;
     const cost = this.gradedCosts[this.costs.length] ?? { ...handler, totalFuel };
     this.costs.push(cost);
-    const name = getKind(chain.step);
+    const name = getKind(chain.last);
     const kind = this.byKind.get(name) ?? { usage: createCost(), longest: chain };
     this.byKind.set(name, kind);
     if (chain.length >= kind.longest.length) kind.longest = chain;
@@ -87,13 +109,7 @@ export class RunBudget {
     const { longest } = [...this.byKind.values()].reduce((most, each) =>
       each.usage[resource] > most.usage[resource] ? each : most,
     );
-    let cause = atStep('mostWork', longest.step);
-    for (let chain = longest; chain.trigger !== null; chain = chain.trigger) {
-      const { node, input } = chain.step;
-      if (input.kind === 'message' && getKind(chain.trigger.step) === getKind(longest.step))
-        cause = atStep('messageLoop', chain.trigger.step, sends(input.message, node));
-    }
-    return [cause];
+    return [longest.firstByKind.get(getKind(longest.last)) ?? atStep('mostWork', longest.last)];
   }
 
   private sumFuel(): number {
@@ -102,7 +118,7 @@ export class RunBudget {
 }
 
 /** Returns a key that is the same for all messages of one type. The same holds for requests, and for timers. */
-function getKind({ input }: Step): string {
+function getKind({ input }: Pick<Step, 'input'>): string {
   if (input.kind === 'message') return `message ${input.message.type}`;
   if (input.kind === 'request') return `request ${input.request.type}`;
   return input.kind === 'timer' ? `timer ${input.name}` : input.kind;

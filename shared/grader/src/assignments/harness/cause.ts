@@ -27,7 +27,11 @@ export function last(reason: CauseReason, node: string | null, ...patterns: Step
 }
 
 /** Returns a cause for a step that a check has kept, if that step also matches `pattern`. */
-export function atStep(reason: CauseReason, { node, timeMs, input }: Step, pattern: StepPattern = {}): Cause {
+export function atStep(
+  reason: CauseReason,
+  { node, timeMs, input }: Pick<Step, 'node' | 'timeMs' | 'input'>,
+  pattern: StepPattern = {},
+): Cause {
   return first(reason, node, { ...pattern, input, fromMs: timeMs, toMs: timeMs });
 }
 

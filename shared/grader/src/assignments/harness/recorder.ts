@@ -16,8 +16,8 @@ const maxLaterEvents = 500;
 /** What a replay needs to know about the unrecorded run that it repeats. */
 export type RecordingOptions = {
   readonly gradedCosts: readonly Cost[];
-  /** The position of the event around which the run is recorded. */
-  readonly focus: number;
+  /** The position of the event around which the run is recorded. If null, the run's last events are kept. */
+  readonly focus: number | null;
 };
 
 /**
@@ -48,6 +48,7 @@ export class RunRecorder {
   /** Whether the next event will be recorded. */
   get isRecording(): boolean {
     if (this.recording === null) return false;
+    if (this.recording.focus === null) return true;
     const distance = this.eventCount - this.recording.focus;
     if (distance <= 0) return -distance < maxRecordedEvents;
     return distance <= maxLaterEvents && this.recordedLength <= maxRecordedLength;
@@ -76,8 +77,8 @@ export class RunRecorder {
     if (this.events.length === 0) this.omittedCount = index;
     this.events.push(event);
     this.recordedLength += JSON.stringify(event).length;
-    if (index > (this.recording?.focus ?? 0)) return;
-    while (this.recordedLength > maxRecordedLength) {
+    if (index > (this.recording?.focus ?? Infinity)) return;
+    while (this.events.length > maxRecordedEvents || this.recordedLength > maxRecordedLength) {
       this.recordedLength -= JSON.stringify(this.events.shift()).length;
       this.omittedCount += 1;
     }

@@ -1,5 +1,8 @@
 // @module-tag seeded
 
+import { setImmediate } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
 import { loadEngine } from '../../../testing/programs.js';
 import {
@@ -25,6 +28,10 @@ const violation = {
 } as const;
 const heartbeats = `const beat = (node) => { node.broadcast({ type: 'Beat' }); node.setTimer('beat', 100); };
   export default { onStart: beat, onTimer: beat, onMessage() {} };`;
+/** Two nodes pass one message back and forth. */
+const rally = `onStart(node) { if (node.id === 'n1') node.broadcast({ type: 'Beat' }); },
+  onMessage(node, from) { node.volatile.count += 1; node.send(from, { type: 'Beat' }); },
+  volatile: () => ({ count: 0 })`;
 const emptyTest: AssignmentTest = { id: 'test', title: '', runs: 1, nodeCounts: [3], run: () => undefined };
 
 /** Runs a test of an assignment that requires nothing. */
@@ -219,6 +226,42 @@ it.each([
     expect(violation?.title).toBe(title);
     expect({ ...events[cause?.index ?? -1], ...cause, line: violation?.line }).toMatchObject(selected);
     expect(endings.size).toBe(1);
+  },
+);
+
+it('keeps only each node’s last step of a long chain of messages', async () => {
+  const clusters: TestCluster[] = [];
+  const references: WeakRef<object>[] = [];
+  const run = (cluster: TestCluster) => {
+    clusters.push(cluster);
+    cluster.onStep((step) => references.push(new WeakRef(step)));
+    cluster.start();
+    cluster.runUntil(60_000, () => cluster.recorder.eventCount === 500);
+  };
+  await runTest({ nodeCounts: [2], run }, {}, `export default { ${rally} };`);
+  // The target of a WeakRef is kept until the end of the current task.
+  await setImmediate();
+  setFlagsFromString('--expose-gc');
+  runInNewContext('gc()');
+  expect(references.filter((reference) => reference.deref()).length).toBeLessThanOrEqual(2);
+  expect(clusters.map(({ recorder }) => recorder.eventCount)).toEqual([500]);
+});
+
+it.each([0, 100, 800])(
+  'reports an exception in `display` that first occurs after %i messages, with the events before it',
+  async (count) => {
+    const source = `export default { ${rally},
+    display(node) { if (node.volatile.count >= ${count}) throw new Error('Broken'); return {}; } };`;
+    const run = (cluster: TestCluster) => {
+      cluster.start();
+      cluster.runUntil(60_000, () => cluster.recorder.eventCount === 4_000);
+    };
+    const { tester } = await runTest({ nodeCounts: [2], run }, {}, source);
+    const { failure } = await tester.replay({ test: 'test', seed: 1, nodeCount: 2, only: null });
+    const eventCount = 2 * count + 1;
+    expect(failure?.violation.explanation).toContain('Broken');
+    expect(failure?.events.length).toBe(Math.min(eventCount, 1_500));
+    expect(failure?.omittedEventCount).toBe(Math.max(eventCount - 1_500, 0));
   },
 );
 

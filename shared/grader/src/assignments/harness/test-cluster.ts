@@ -9,7 +9,7 @@ import {
   type Sandbox,
   type Tagged,
 } from '../../sdk/index.js';
-import { type Chain, RunBudget } from './budget.js';
+import { type Chain, extendChain, RunBudget } from './budget.js';
 import type { CauseFinder } from './cause.js';
 import { checkFormats, type Formats, type MessageOf, type RequestOf, type StepOf } from './formats.js';
 import { TestNetwork } from './network.js';
@@ -363,7 +363,7 @@ export class TestCluster<F extends Formats = Formats> {
       actions: [],
       after: null,
     };
-    const chain = { step, trigger, length: (trigger?.length ?? 0) + 1 };
+    const chain = extendChain(trigger, step);
     try {
       // The node's previous step may precede the recording.
       if (node.lastStep !== null) step.before ??= this.inspect(node);

@@ -144,7 +144,18 @@ export class Tester {
     };
     const { budget, recorder } = graded.cluster;
     const focus = (causes && search(null).match?.index) ?? recorder.eventCount - 1;
-    const { cluster, failed, missed, match } = search({ gradedCosts: budget.costs, focus });
+    let recorded = search({ gradedCosts: budget.costs, focus });
+    const error = recorded.failed;
+    if (
+      error !== null &&
+      error.message !== graded.failed?.message &&
+      recorded.cluster.recorder.omittedCount > 0
+    ) {
+      // Recording caused this failure, for example by calling `display`. It may also occur at an earlier step.
+      const earliest = search({ gradedCosts: budget.costs, focus: null });
+      if (earliest.failed?.violation.title === error.violation.title) recorded = earliest;
+    }
+    const { cluster, failed, missed, match } = recorded;
     const failure = failed && toFailure({ cluster, failed }, failed.causes && match);
     return { ...describeRun(cluster), failure, missed };
   }
