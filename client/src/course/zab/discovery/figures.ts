@@ -36,7 +36,7 @@ export function drawNewEpoch(run: TracedRun): Figure {
   return drawNodes(run, arrows);
 }
 
-/** Draws the follower's promise with the end of its history, and the prospective leader's choice. */
+/** Draws the follower's report of its history, and the prospective leader's choice. */
 export function drawReport(run: TracedRun): Figure {
   const { elected } = getRoles(run);
   const labels = text.value.figure;
@@ -44,7 +44,10 @@ export function drawReport(run: TracedRun): Figure {
   const isCompared = reports.some(({ fate }) => fate === 'delivered');
   return drawNodes(
     run,
-    labelMessages(reports, ({ summary }) => `${labels.promise(String(summary['last']))}\nACK-E`),
+    labelMessages(
+      reports,
+      ({ summary }) => `${labels.report(Number(summary['currentEpoch']), String(summary['last']))}\nACK-E`,
+    ),
     (node) => node === elected && isCompared && { text: labels.adopted, tone: 'plain', isBold: true },
   );
 }
@@ -96,7 +99,6 @@ function drawNodes(
   };
   const describe = (node: NodeId): Actor => ({
     ...describeNode(run, node),
-    ...(isReplaced && { isLeader: node === elected }),
     details: [roles[node] ?? labels.follower, describeEpoch(run, node), getLastLine?.(node)],
   });
   const actors = [

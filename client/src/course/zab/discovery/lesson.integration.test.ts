@@ -16,12 +16,15 @@ testLesson('nodes that have accepted a new epoch reject older ones', zabDiscover
   const report = at('report').events.findLast(
     (event) => event.type === 'delivered' && event.info.kind === 'AckEpoch',
   );
+  // Both have accepted epoch 2, but the epoch that ranks a history is the one in which it was synchronized.
   expect(report).toMatchObject({ from: follower, info: { summary: { currentEpoch: 1, last: '(1, 1)' } } });
-  expect(at('newEpoch').observe(elected)?.detail).toMatchObject({ currentEpoch: 1, lastZxid: '(1, 1)' });
+  for (const node of [elected, follower])
+    expect(at('newEpoch').observe(node)?.detail).toMatchObject({ currentEpoch: 1, lastZxid: '(1, 1)' });
   expect(at('report').labels).toEqual(
-    expect.arrayContaining(['promise, last zxid (1, 1)', 'keeps own history']),
+    expect.arrayContaining(['synchronized in epoch 1', 'last zxid (1, 1)', 'keeps own history']),
   );
   expect(at('predict').labels).toEqual(expect.arrayContaining(['epoch 1', 'epoch 2', 'old leader']));
+  expect(at('predict').observe(former)?.role).toBe('leading');
   expect(at('predict').labels.join()).not.toContain('reject');
 
   const countReceivers = (step: 'predict' | 'rejected') =>

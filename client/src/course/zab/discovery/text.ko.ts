@@ -13,7 +13,7 @@ export const zabDiscoveryLesson: typeof text.value = {
     prospectiveLeader: '예비 리더',
     lastEpoch: (epoch) => `이전 에포크 ${epoch}`,
     newEpoch: (epoch) => `새 에포크 ${epoch}`,
-    promise: (zxid) => `약속, 마지막 zxid ${zxid}`,
+    report: (epoch, zxid) => `에포크 ${epoch}에 동기화\n마지막 zxid ${zxid}`,
     stores: (command) => `${command} 저장할까?`,
   },
   experiment: () => ({
@@ -22,7 +22,7 @@ export const zabDiscoveryLesson: typeof text.value = {
       isViolation
         ? {
             summary: '커밋된 쓰기 유실',
-            headline: `OK까지 받은 ${josa(tea, '이/가')} 새 리더에게 없어서 삭제됩니다.`,
+            headline: `클라이언트는 OK를 받았지만, 새 리더에게 ${josa(tea, '이/가')} 없어 그 쓰기가 삭제됩니다.`,
           }
         : {
             summary: '제안 거절',

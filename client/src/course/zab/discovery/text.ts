@@ -12,7 +12,7 @@ export const text = defineText('zabDiscoveryLesson', {
     prospectiveLeader: 'prospective leader',
     lastEpoch: (epoch: number) => `last epoch ${epoch}`,
     newEpoch: (epoch: number) => `new epoch ${epoch}`,
-    promise: (zxid: string) => `promise, last zxid ${zxid}`,
+    report: (epoch: number, zxid: string) => `synchronized in epoch ${epoch}\nlast zxid ${zxid}`,
     stores: (command: string) => `stores ${command}?`,
   },
   experiment: () => ({

@@ -74,13 +74,13 @@ export const text = defineText('zabQuiz', {
   rules: {
     epoch: {
       statement:
-        'Accept a new epoch only if it is higher than the last one that you accepted, and store it on disk first.',
+        'Accept a new epoch only if it is higher than the last one that you accepted, and store it on disk first. The new epoch starts from the most recent history in the quorum that accepted it: compare the epochs in which the nodes last synchronized, then their last zxids.',
       source: `${paper}, phase 1`,
     },
     synchronization: {
       statement:
-        'Start from the most recent history in the quorum that accepted your epoch: compare the epochs in which the nodes last synchronized, then their last zxids. Send DIFF to a follower that is behind, TRUNC if it has diverged, and SNAP if it needs transactions that you have compacted. Every node, including the leader, saves that history and then the epoch before it counts as synchronized.',
-      source: `${paper}, phases 1 and 2. DIFF, TRUNC and SNAP are from ZooKeeper’s implementation`,
+        'Send DIFF to a follower that is behind, TRUNC if it has diverged, and SNAP if it needs transactions that you have compacted. Every node, including the leader, saves the new epoch’s history and then the epoch before it counts as synchronized.',
+      source: `${paper}, phase 2. DIFF, TRUNC and SNAP are from ZooKeeper’s implementation`,
     },
     proposal: {
       statement:
