@@ -8,7 +8,7 @@ import type {
 } from './text.js';
 
 export const units: typeof english.unitsText.value = {
-  introduction: { title: '들어가며', question: '장애가 없었는데 두 사본은 왜 달라졌을까요?' },
+  introduction: { title: '들어가며', question: '두 클라이언트가 동시에 쓰면 사본에는 어떤 값이 남을까요?' },
   broadcast: { title: '브로드캐스트', question: '송신자가 전송 도중에 다운되면 누가 메시지를 받을까요?' },
   raft: { title: 'Raft', question: '네트워크가 갈라져 리더가 둘입니다. 다시 연결되면 어떻게 될까요?' },
   paxos: { title: 'Paxos', question: '제안자가 도중에 다운되면 그 값은 어떻게 될까요?' },

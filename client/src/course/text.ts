@@ -1,7 +1,7 @@
 import { defineText } from '../ui/text/language.js';
 
 export const unitsText = defineText('units', {
-  introduction: { title: 'Introduction', question: 'Nothing has failed. So why do two copies differ?' },
+  introduction: { title: 'Introduction', question: 'Two clients write at once. What do the copies hold?' },
   broadcast: { title: 'Broadcast', question: 'The sender crashes halfway. Who gets the message?' },
   raft: { title: 'Raft', question: 'A partition leaves two leaders. What happens when it heals?' },
   paxos: { title: 'Paxos', question: 'A proposer crashes halfway. What becomes of its value?' },

@@ -9,7 +9,8 @@ import { keepFirst, keepLatest } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findValueTone, getValueTone } from '../../../figure/value-tone.js';
 import { redact } from '../../../ui/redaction/redact.js';
-import { text } from './text.js';
+import { exampleValues } from '../../../ui/text/example-values.js';
+import { type Delays, text } from './text.js';
 
 /** The number of writes in each of the lesson's two runs. */
 export const writeCount = 3;
@@ -76,6 +77,38 @@ export function drawAgreedWrites(run: TracedRun): Figure {
   ]);
 }
 
+/** Draws the experiment's two writes on their way through the leader, and marks the delayed messages. */
+export function drawDelayedConsensus(run: TracedRun, delays: Delays): Figure {
+  const [leader = '', left = '', right = ''] = run.voters;
+  const labels = text.value.figure;
+  const { tea, soup } = exampleValues.value;
+  const describeRequest = (client: NodeId, value: string, isLate: boolean) =>
+    keepFirst(
+      run
+        .messages('ClientRequests')
+        .filter(({ from, to }) => from === run.client(client).id && to === leader),
+    ).map((request) => ({
+      ...request,
+      tone: findValueTone(value),
+      label: isLate ? labels.late(labels.write(value)) : labels.write(value),
+    }));
+  const appends = run.log(leader).cells.flatMap(({ text: value = '', tone }, i) => {
+    const copies = run
+      .messages('AppendEntries')
+      .filter(({ entries, summary }) => i > 0 && entries > 0 && summary['prevLogIndex'] === i);
+    return keepFirst(copies).map((copy) => {
+      const isLate = delays === 'crossing' && copy.to === (value === tea ? right : left);
+      return { ...copy, tone, label: isLate ? labels.late(value) : value };
+    });
+  });
+  return drawConsensus(
+    run,
+    [...describeRequest(left, tea, delays === 'clientA'), ...describeRequest(right, soup, false), ...appends],
+    [],
+    [left, right],
+  );
+}
+
 /** Draws the last write, and the replies that the leader has received. */
 export function drawLastWrite(run: TracedRun): Figure {
   const [leader = '', ...others] = run.voters;
@@ -123,13 +156,18 @@ function describeReplica(run: TracedRun, node: NodeId, writes: readonly LogCell[
   return { ...run.node(node), value: last?.text, tone: last?.tone };
 }
 
-function drawConsensus(run: TracedRun, arrows: readonly Arrow[], details: Actor['details'] = []): Figure {
+function drawConsensus(
+  run: TracedRun,
+  arrows: readonly Arrow[],
+  details: Actor['details'] = [],
+  [clientA = '', clientB = '']: readonly NodeId[] = run.voters,
+): Figure {
   const [leader = '', left = '', right = ''] = run.voters;
   const { client } = text.value.figure;
   const describe = (node: NodeId) => describeReplica(run, node, run.log(node).cells);
   const actors = [
-    { ...run.client(leader, client('A')), ...places.clientA },
-    { ...run.client(left, client('B')), ...places.clientB },
+    { ...run.client(clientA, client('A')), ...places.clientA },
+    { ...run.client(clientB, client('B')), ...places.clientB },
     { ...describe(left), ...places.left },
     { ...describe(right), ...places.right },
     { ...describe(leader), ...places.middle, details },

@@ -2,6 +2,7 @@
 
 import { expect } from 'vitest';
 import { testExperiment, testLesson } from '../../../../testing/lessons/test-lesson.js';
+import { keepFirst } from '../../../figure/traced-messages.js';
 import { listDeliveries } from '../../broadcast/set-up.js';
 import { whyConsensus } from './lesson.js';
 
@@ -27,10 +28,27 @@ testLesson(
 );
 
 testExperiment(whyConsensus, ({ value, result, run, labels }) => {
-  const [left, right] = run.voters.slice(1, 3).map((node) => run.eventsOf('delivery', node).at(-1)?.preview);
+  const [left, right] = run.voters.slice(1, 3).map((node) => listDeliveries(run.events, node).at(-1));
   expect(`${left} ${right}`).toBe(
-    { clientA: 'tea tea', clientB: 'soup soup', near: 'tea soup', far: 'soup tea' }[value],
+    {
+      'direct-clientA': 'tea tea',
+      'direct-crossing': 'soup tea',
+      'consensus-clientA': 'tea tea',
+      'consensus-crossing': 'soup soup',
+    }[value],
   );
-  expect(result).toEqual({ left, right, isViolation: left !== right });
+  expect(result).toMatchObject({ left, right, isViolation: left !== right });
   expect(labels.includes('disagrees')).toBe(left !== right);
+  if (value !== 'consensus-crossing') return;
+  // As without consensus, tea is late at the right replica and soup at the left one.
+  const findLateReceiver = (index: number) =>
+    keepFirst(
+      run
+        .messages('AppendEntries')
+        .filter(({ entries, summary }) => entries > 0 && summary['prevLogIndex'] === index - 1),
+    )
+      .toSorted((a, b) => Number(a.tracked?.endMs) - Number(b.tracked?.endMs))
+      .at(-1)?.to;
+  expect([2, 3].map(findLateReceiver)).toEqual([run.voters[2], run.voters[1]]);
+  expect(labels.filter((label) => label === '(late)')).toHaveLength(2);
 });

@@ -7,8 +7,19 @@ import { exampleValues } from '../../../ui/text/example-values.js';
 import { dataMessages, listDeliveries, startBroadcastRun } from '../../broadcast/set-up.js';
 import { commit, startRaft, untilAppended, untilApplied, untilStored } from '../../raft/set-up.js';
 import prose from './en.md';
-import { drawAgreedWrites, drawDirectWrites, drawLastWrite, writeCount } from './figures.js';
-import { type Delays, text } from './text.js';
+import {
+  drawAgreedWrites,
+  drawDelayedConsensus,
+  drawDirectWrites,
+  drawLastWrite,
+  writeCount,
+} from './figures.js';
+import { type Choice, type Delays, text } from './text.js';
+
+/** The delay of a slow link in the experiment. It exceeds the time in which a client finds the leader. */
+const slowLinkMs = 120;
+/** The speed of the experiment's consensus runs, which take many message delays. */
+const briskSpeed = 1 / 16;
 
 /**
  * Replicas that apply writes as they arrive diverge. The first run is best-effort broadcast, in which two nodes
@@ -45,7 +56,7 @@ export const whyConsensus = defineLesson({
     const [, left, right] = await startReplicas(stage);
     yield { step: 'replicas', facts: { left, right, pizza } };
 
-    await beginWrites(stage, 'far');
+    await beginWrites(stage, 'crossing');
     yield { step: 'predict', facts: { left, right, tea, soup } };
 
     await finishWrites(stage);
@@ -77,22 +88,56 @@ export const whyConsensus = defineLesson({
   },
   experiment: {
     control: 'target',
-    values: ['clientA', 'clientB', 'near', 'far'],
+    values: ['direct-clientA', 'direct-crossing', 'consensus-clientA', 'consensus-crossing'],
     nodeCount: 4,
-    figure: drawDirectWrites,
-    async *run(stage, delays) {
-      const [, leftReplica, rightReplica] = await startReplicas(stage);
+    figure: (run, choice) =>
+      choice.startsWith('direct') ? drawDirectWrites(run) : drawDelayedConsensus(run, getDelays(choice)),
+    async *run(stage, choice) {
+      const hasConsensus = choice.startsWith('consensus');
+      const [, ...replicas] = await (hasConsensus ? startConsensus(stage) : startReplicas(stage));
       yield;
 
-      await beginWrites(stage, delays);
-      await finishWrites(stage);
-      const [left = '', right = ''] = [leftReplica, rightReplica].map((node) =>
-        listDeliveries(stage.events(), node).at(-1),
-      );
-      return { isViolation: left !== right, left, right };
+      if (hasConsensus) await writeThroughLeader(stage, getDelays(choice));
+      else {
+        await beginWrites(stage, getDelays(choice));
+        await finishWrites(stage);
+      }
+      const [left = '', right = ''] = replicas.map((node) => listDeliveries(stage.events(), node).at(-1));
+      return { isViolation: left !== right, left, right, hasConsensus };
     },
   },
 });
+
+function getDelays(choice: Choice): Delays {
+  return choice.endsWith('clientA') ? 'clientA' : 'crossing';
+}
+
+/** Commits a first value, and returns the leader and the two replicas. */
+async function startConsensus(stage: Stage): Promise<Nodes<3>> {
+  const voters = await startRaft(stage, 3);
+  await commit(stage, voters[0], exampleValues.value.pizza, voters);
+  return voters;
+}
+
+/** Makes both clients write through the leader, and runs until every replica has applied both writes. */
+async function writeThroughLeader(stage: Stage, delays: Delays): Promise<void> {
+  const { tea, soup } = exampleValues.value;
+  const voters = takeNodes(3, stage.status.voters);
+  const [leader, left, right] = voters;
+  const slowDown = (from: NodeId, to: NodeId) =>
+    stage.setFaults([{ kind: 'delay', from, to, ms: slowLinkMs }]);
+  await stage.setSpeed(briskSpeed);
+  await (delays === 'clientA' ? slowDown(left, leader) : slowDown(leader, right));
+  await stage.resume();
+  // Each client runs in a follower's tab, so that its request crosses a link.
+  stage.beginSubmit(left, tea);
+  if (delays === 'crossing') {
+    await untilStored(stage, 2, [left]);
+    await slowDown(leader, left);
+  }
+  stage.beginSubmit(right, soup);
+  await untilApplied(stage, writeCount, voters);
+}
 
 /** Writes a first value, and returns client A, the two replicas and client B. */
 async function startReplicas(stage: Stage): Promise<Nodes<4>> {
@@ -107,15 +152,8 @@ async function startReplicas(stage: Stage): Promise<Nodes<4>> {
 /** Makes both clients write, and holds one of the two messages to each replica. */
 async function beginWrites(stage: Stage, delays: Delays): Promise<void> {
   const [a, left, right, b] = takeNodes(4, stage.status.voters);
-  const delayedClients: Record<Delays, Nodes<2>> = {
-    clientA: [a, a],
-    clientB: [b, b],
-    near: [a, b],
-    far: [b, a],
-  };
-  const [toLeft, toRight] = delayedClients[delays];
-  await stage.hold({ ...dataMessages, to: [left] }, [toLeft]);
-  await stage.hold({ ...dataMessages, to: [right] }, [toRight]);
+  await stage.hold({ ...dataMessages, to: [left] }, [delays === 'clientA' ? a : b]);
+  await stage.hold({ ...dataMessages, to: [right] }, [a]);
   await stage.setSpeed(closeUpSpeed);
   await stage.resume();
   stage.beginSubmit(a, exampleValues.value.tea);

@@ -2,20 +2,17 @@ import { appendKoreanParticle as josa } from '../../../ui/text/josa.js';
 import type { text } from './text.js';
 
 export const whyConsensusLesson: typeof text.value = {
-  experiment: ([, leftName, rightName]) => ({
-    label: '늦출 메시지',
-    formatValue: (delays) =>
-      ({
-        clientA: 'A가 보낸 두 개',
-        clientB: 'B가 보낸 두 개',
-        near: `A\u00a0→\u00a0${leftName}, B\u00a0→\u00a0${rightName}`,
-        far: `A\u00a0→\u00a0${rightName}, B\u00a0→\u00a0${leftName}`,
-      })[delays],
-    describe: ({ left, right }) =>
+  experiment: () => ({
+    label: '합의 여부와 지연',
+    formatValue: (choice) =>
+      `${choice.startsWith('direct') ? '합의 없음' : '합의 있음'}, ${choice.endsWith('clientA') ? 'A\u00a0늦음' : '엇갈림'}`,
+    describe: ({ left, right, hasConsensus }) =>
       left === right
         ? {
             summary: `둘 다 ${left}`,
-            headline: `둘 다 ${josa(left, '을/를')} 마지막에 받습니다. 운이 좋아 일치했을 뿐입니다.`,
+            headline: hasConsensus
+              ? `모두 함께 정한 순서를 따르므로 값이 ${josa(left, '으로/로')} 같습니다.`
+              : `둘 다 ${josa(left, '을/를')} 마지막에 받습니다. 운이 좋아 일치했을 뿐입니다.`,
           }
         : {
             summary: `${josa(left, '과/와')} ${right}`,
@@ -29,6 +26,7 @@ export const whyConsensusLesson: typeof text.value = {
     write: (value) => `${value} 쓰기`,
     order: '순서',
     reply: '응답',
+    late: (label) => `${label}\n(늦음)`,
     noReply: (name) => `${name}: 응답 없음`,
   },
 };
