@@ -157,11 +157,6 @@ export function markEntries(
   }));
 }
 
-/** Shows a crashed node's entries as not known to be committed, because the commit index is not on disk. */
-export function clearCommitsIfCrashed(row: LogRow): LogRow {
-  return row.isCrashed ? { ...row, cells: row.cells.map((cell) => ({ ...cell, isCommitted: false })) } : row;
-}
-
 /** Colours the entries red where two logs have committed different entries at the same index. */
 export function flagConflicts(rows: readonly LogRow[]): readonly LogRow[] {
   return rows.map((row) => ({

@@ -9,7 +9,6 @@ import type { TracedMessage } from '../../../figure/traced-messages.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findValueTone } from '../../../figure/value-tone.js';
 import {
-  clearCommitsIfCrashed,
   describeClient,
   describeLastCommand,
   describeNode,
@@ -87,8 +86,8 @@ function drawCluster(run: TracedRun, links: Pick<Network, 'arrows' | 'cuts'>): F
 }
 
 function drawLogs(run: TracedRun, isMarked: (node: NodeId, index: number) => boolean): Panel {
-  const rows = flagConflicts(markEntries(run, isMarked)).map(clearCommitsIfCrashed);
-  return logs({ rows, columns: 3, hasHistory: true, legend: null });
+  const rows = flagConflicts(markEntries(run, isMarked));
+  return logs({ rows, columns: 3, hasHistory: true });
 }
 
 function describeResponse(response: TracedMessage, index: number): Arrow {

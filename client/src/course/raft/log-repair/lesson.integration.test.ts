@@ -39,9 +39,10 @@ testExperiment(logRepair, ({ value, result, run, labels }) => {
   });
   expect(labels.includes('state: pizza, tea, rice')).toBe(isOff);
 
-  // The second node has crashed, so its cell is not filled.
+  // The second node has crashed, which does not undo the commit.
   const areFilled = drawFigure(drawDivergence(run), minCanvases.tall).flatMap((shape) =>
     shape.type === 'text' && shape.text === 't1 pizza' ? shape.on !== undefined : [],
   );
-  expect(areFilled).toEqual([true, false, true]);
+  expect(areFilled).toEqual([true, true, true]);
+  expect(labels).toContain('filled: was known committed');
 });

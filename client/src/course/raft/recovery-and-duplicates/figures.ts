@@ -9,7 +9,7 @@ import { logs } from '../../../figure/parts/logs.js';
 import { type Sequence, sequence } from '../../../figure/parts/sequence.js';
 import type { TracedRun } from '../../../figure/traced-run.js';
 import { findValueTone } from '../../../figure/value-tone.js';
-import { clearCommitsIfCrashed, describeNode } from '../figure-parts.js';
+import { describeNode } from '../figure-parts.js';
 import { labels } from './text.js';
 
 /** The log indexes of the client's second order and of its retry. */
@@ -102,7 +102,7 @@ function drawSequence(run: TracedRun, rows: Sequence['rows']): Figure {
 
 function drawLogs(run: TracedRun): Panel {
   const rows = run.voters.map((node) => {
-    const row = clearCommitsIfCrashed(run.log(node));
+    const row = run.log(node);
     const cells = row.cells.map((cell, i): LogCell => {
       const outcome = getOutcome(run, node, i + 1);
       const tone = outcome === 'repeated' ? 'fault' : cell.tone;
@@ -110,7 +110,7 @@ function drawLogs(run: TracedRun): Panel {
     });
     return { ...row, cells };
   });
-  return logs({ rows, columns: retryIndex, hasHistory: true, legend: null, heading: labels.value.log });
+  return logs({ rows, columns: retryIndex, hasHistory: true, heading: labels.value.log });
 }
 
 /** Returns what a node's state machine did with an entry, or undefined if it has not reached that entry. */
