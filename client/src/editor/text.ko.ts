@@ -17,6 +17,7 @@ export const editor: EditorText = {
   hints: '힌트',
   showHint: (number, count) => `힌트 보기 (${number}/${count})`,
   showReference: '모범 답안 보기',
+  programmingLanguage: '코드는 JavaScript나 TypeScript로 작성합니다.',
   course: {
     label: '수업 과제',
     open: '과제 파일 열기…',

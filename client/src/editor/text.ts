@@ -18,6 +18,7 @@ export const editorText = defineText('editor', {
   hints: 'Hints',
   showHint: (number: number, count: number) => `Show hint ${number} of ${count}`,
   showReference: 'Read the reference solution',
+  programmingLanguage: 'Write your solution in JavaScript or TypeScript.',
   course: {
     label: 'Course assignment',
     open: 'Open an assignment…',

@@ -24,6 +24,7 @@ export function ProblemStatementPane({ workspace }: Props) {
       <strong>
         <TextWithCode text={summary} />
       </strong>
+      <p class="muted">{editorText.value.programmingLanguage}</p>
       {stages !== undefined && isDraft && (
         <p>
           <strong>{editorText.value.stage(stages.indexOf(stage) + 1, stage.title)}.</strong>{' '}
