@@ -6,10 +6,10 @@ export const text = defineText('bestEffortLesson', {
     label: `${sender} crashes after`,
     formatValue: (copies: number) => `${copies} ${copies === 1 ? 'copy' : 'copies'}`,
     describe: ({ delivered, isViolation }: CrashOutcome) => ({
-      summary: `${delivered} of 3 delivered`,
+      summary: isViolation ? `split: ${delivered} of 3` : 'all alike',
       headline: isViolation
-        ? `Only ${delivered} of the 3 receivers delivered, so they disagree.`
-        : `${delivered === 0 ? 'No' : 'Every'} receiver delivered, so they agree, but only by luck.`,
+        ? `Only ${delivered} of the 3 receivers delivered, so they stay split.`
+        : `${delivered === 0 ? 'No' : 'Every'} receiver delivered, so they are alike this time.`,
     }),
   }),
 });

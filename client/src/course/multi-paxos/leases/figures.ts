@@ -116,7 +116,10 @@ function describeLeaseClock(run: TracedRun): readonly Detail[] {
   );
 }
 
+/** Returns the dial of the successor's grant to the old leader, until the successor leads. */
 function describeGrantClock(run: TracedRun): readonly Detail[] {
+  const [, successor = ''] = run.voters;
+  if (run.observe(successor)?.leader === successor) return [{ text: text.value.figure.newLeader }];
   return describeDial(
     text.value.figure.grant,
     text.value.figure.refusesOthers,

@@ -32,6 +32,8 @@ testLesson('a leader with a slow clock serves a stale read under its lease', lea
   expect(at('drift').labels.join()).toContain('of 400 ms');
   expect(at('predict').labels.join()).toContain('of 400 ms');
   expect(at('predict').labels).not.toContain('answers reads alone');
+  expect(at('drift').labels).toContain('grant expired');
+  expect(at('predict').labels).not.toContain('grant expired');
   expect(at('predict').labels).toContain('3. read');
   expect(at('stale').labels).toEqual(expect.arrayContaining(['stale', '2. OK', 'unsafe overlap']));
   expect(violatedAt('stale')).toEqual(['fresh-reads']);

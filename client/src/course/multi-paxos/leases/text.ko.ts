@@ -14,13 +14,14 @@ export const leasesLesson: typeof text.value = {
             summary: '응답 없음',
             headline: isWithinBound
               ? `${leader}의 리스가 먼저 끝나서 응답하지 않습니다.`
-              : '한도를 넘었지만, 다행히 읽기 전에 리스가 끝났습니다.',
+              : '한도를 넘었지만, 읽기 요청이 오기 전에 리스가 끝나 응답하지 않습니다.',
           },
   }),
   figure: {
     reader: '읽는 클라이언트',
     writer: '쓰는 클라이언트',
     grant: '승인',
+    newLeader: '새 리더',
     read: '읽기',
     write: (value) => `쓰기\n${value}`,
     stale: (value) => `${value}\n오래된 값`,

@@ -24,6 +24,7 @@ export const text = defineText('leasesLesson', {
     reader: 'Reader',
     writer: 'Writer',
     grant: 'grant',
+    newLeader: 'new leader',
     read: 'read',
     write: (value: string) => `write\n${value}`,
     stale: (value: string) => `${value}\nstale`,

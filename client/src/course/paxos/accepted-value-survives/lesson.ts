@@ -40,7 +40,7 @@ export const acceptedValueSurvives = defineLesson({
     predict: { first: String, pizza: String, tea: String, ballot: Number },
     adopted: { first: String, unknown: String, tea: String },
     explore: { first: String, unknown: String, tea: String },
-    conclusion: { tea: String },
+    conclusion: { second: String, tea: String },
   },
   async *play(stage) {
     const { pizza, tea } = exampleValues.value;
@@ -66,7 +66,7 @@ export const acceptedValueSurvives = defineLesson({
 
     await stage.resume();
     await untilEachStateMatches(stage, [first, earlier, later], ({ chosen }) => chosen !== null);
-    yield { step: 'conclusion', facts: { tea } };
+    yield { step: 'conclusion', facts: { second, tea } };
     yield { step: 'explore', facts: { first, unknown, tea } };
   },
   experiment: {

@@ -16,7 +16,7 @@ export const acceptedValueSurvivesLesson: typeof text.value = {
     accepting: (value) => `${josa(value, '을/를')} 수락한 과반수`,
     promising: '나중에 약속하는 과반수의 예',
     mayRestart: '재시작 가능',
-    reports: (value) => `${value} 보고`,
+    reports: (value) => `${josa(value, '을/를')} 알려 줌`,
     mustAdopt: (value) => `다음 제안자도 ${josa(value, '을/를')} 이어받아야 함`,
   },
 };

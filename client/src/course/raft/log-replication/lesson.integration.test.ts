@@ -36,6 +36,19 @@ testLesson('the leader is the first to append an entry, and the first to apply i
   );
   expect(at('conclusion').labels).toContain('commit index 2');
   expect(applying('conclusion')).toEqual(voters);
+  for (const node of [follower, lagging]) {
+    const events = at('conclusion').events.filter((event) => event.node === node);
+    const notified = events.findIndex(
+      (event) =>
+        event.type === 'delivered' &&
+        event.info.kind === 'AppendEntries' &&
+        event.info.summary['leaderCommit'] === 2,
+    );
+    expect(notified).toBeGreaterThanOrEqual(0);
+    expect(events.findIndex((event) => event.type === 'applied' && event.last === 2)).toBeGreaterThan(
+      notified,
+    );
+  }
 
   const digests = at('conclusion').events.flatMap((event) =>
     event.type === 'applied' && event.last === 2 ? event.digest : [],
