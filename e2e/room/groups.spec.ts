@@ -215,7 +215,7 @@ test('the projector shows a run’s final picture after the activity has ended @
   await press(teacher, 'Show the picture');
   await expect(projector.locator('.final-picture')).toContainText(/leader.*t\d+ pizza/);
   await expect(projector.getByRole('main')).toContainText(
-    /A new leader took over.*Node \d timed out, became a candidate/,
+    /A new leader took over.*Node \d timed out, and won a majority/,
   );
   await expect(projector.getByRole('main')).not.toContainText(/Ada|Group 1/);
 });

@@ -8,6 +8,7 @@ import { getRoundNotes, type RoundNotes } from '../../course/teaching-notes.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { SheetPage } from './SheetPage.js';
 import { sheetText } from './text.js';
+import './teacher-sheet.css';
 
 type Entry = { readonly title: string; readonly round: Round; readonly notes: RoundNotes };
 
