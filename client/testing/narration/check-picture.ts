@@ -98,7 +98,7 @@ function nameRole(node: RealNode, real: RealCluster): string {
   if (role !== 'member') return roleNames[role] ?? role;
   const latest = real.findLatestBroadcast();
   if (latest === undefined) return '';
-  if (latest.author === node.id) return `sent ${latest.value}`;
+  if (latest.author === node.id) return `sender of ${latest.value}`;
   const relayer = latest.relays.get(node.id);
   if (relayer !== undefined) return `${latest.value} via ${real.nameOf(relayer)}`;
   return `${latest.holders.includes(node) ? 'delivered' : 'lacks'} ${latest.value}`;
