@@ -100,7 +100,7 @@ function findHiddenTeaching(): string[] {
     : ['.prediction-feedback', '.step-body:first-child', '.lesson-buttons:not(:empty)'];
   const ending = document.querySelector('.takeaway[open]') && [
     '.experiment-control :is(button, input)',
-    '.takeaway',
+    '.takeaway p',
   ];
   const problems = listHidden(...scene, ...(ending ?? first)).map((part) => `${part} is out of view`);
   if ((document.querySelector(controls)?.getBoundingClientRect().top ?? 0) > innerHeight - 20)
