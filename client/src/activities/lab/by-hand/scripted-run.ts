@@ -61,9 +61,13 @@ export class ScriptedRun {
   deliver(node: Alias, filter: MessageFilter, senders: readonly Alias[], end?: TurnEnd): Promise<Turn> {
     const id = this.idOf(node);
     const wanted = Object.entries(typeof filter === 'string' ? { kind: filter } : filter);
-    const deliverFrom = async (sender: NodeId): Promise<string> => {
+    // The trace reports a step later than the step resolves.
+    const stepped = new Set<string>();
+    const deliverFrom = async (sender: NodeId): Promise<void> => {
       const { earlier, message } = await this.stage.until(() => {
-        const waiting = this.#listWaiting(id).filter(({ from }) => from === sender);
+        const waiting = this.#listWaiting(id).filter(
+          ({ from, message }) => from === sender && !stepped.has(message),
+        );
         const found = waiting.find(({ info }) =>
           wanted.every(([key, value]) => Reflect.get(info, key) === value),
         );
@@ -71,12 +75,12 @@ export class ScriptedRun {
       });
       for (const each of earlier) await this.#step({ node: id, lose: each.message });
       await this.#step({ node: id, deliver: message });
-      return message;
+      for (const each of earlier) stepped.add(each.message);
+      stepped.add(message);
     };
     return this.#record(node, end, async () => {
-      const delivered: string[] = [];
-      for (const sender of senders) delivered.push(await deliverFrom(this.idOf(sender)));
-      await this.stage.until(() => !this.#listWaiting(id).some(({ message }) => delivered.includes(message)));
+      for (const sender of senders) await deliverFrom(this.idOf(sender));
+      await this.stage.until(() => !this.#listWaiting(id).some(({ message }) => stepped.has(message)));
     });
   }
 
