@@ -62,6 +62,31 @@ test('on a public server, the link joins at once, and one press admits those who
   for (const page of typed) await page.reload().then(() => waitForJoin(page));
 });
 
+test('a press on one applicant’s button does not admit a stranger who arrives during it @full', async ({
+  context,
+  site,
+  openPhone,
+}) => {
+  const kim = await openTab(context, `${site.url}/?host=1&name=Kim`);
+  const code = await kim.code();
+  const mia = await openPhone(`?room=${code}&name=Mia`);
+  await kim.page.getByRole('button', { name: 'Admit Mia' }).hover();
+  await kim.page.mouse.down();
+  const stranger = await openPhone(`?room=${code}&name=Eve`);
+  await kim.page.getByRole('button', { name: 'Admit all 2' }).hover();
+  await kim.page.mouse.up();
+
+  // Controls take effect in order, so an admission by that press would precede this one.
+  const waiting = await kim.page.evaluate(async () => {
+    const { members } = window.quorate;
+    await members.admit(members.waiting().flatMap(({ id, name }) => (name === 'Mia' ? id : [])));
+    return members.waiting().map(({ name }) => name);
+  });
+  expect(waiting).toEqual(['Eve']);
+  await waitForJoin(mia);
+  await expect(getWaitingTitle(stranger)).toBeVisible();
+});
+
 test('on a public server, spares and the teacher’s projector need no confirmation, and any friend can admit the next @full', async ({
   context,
   site,

@@ -15,7 +15,7 @@ function getName({ name, watching }: Applicant): string {
   return watching ? membersText.value.spectator : redact(name);
 }
 
-/** Admits only the applicants on screen, and not one who arrives just before the press. */
+/** Admits only the applicants on screen. */
 function admit(applicants: readonly Applicant[]): Action {
   const [first, second] = applicants;
   return {
@@ -52,7 +52,11 @@ export function AdmissionPrompt() {
   return (
     <Notice kind="request" onClose={() => setIgnored(waiting.map(({ id }) => id))}>
       <p class="members-asking">{membersText.value.wantToJoin(asking.map(getName))}</p>
-      <ActionButton action={{ ...admit(asking), kind: () => 'main' }} />
+      {/* A new key replaces the button, so a press that began on one name cannot admit anyone else. */}
+      <ActionButton
+        key={asking.length === 1 ? asking[0]?.id : 'all'}
+        action={{ ...admit(asking), kind: () => 'main' }}
+      />
     </Notice>
   );
 }
