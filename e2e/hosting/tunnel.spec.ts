@@ -15,7 +15,8 @@ const test = live.extend<{ startTunnel: (options?: ProxyOptions, hasUrl?: boolea
     // This follows the recipe in docs/hosting.md, so the tunnel starts first.
     await use(async (options, hasUrl = true) => {
       const proxy = await startProxy(() => server.port, '', options);
-      const url = hasUrl ? ['--url', proxy.origin] : [];
+      // Without `--url`, the teacher must open the room through the tunnel.
+      const addressOptions = hasUrl ? ['--url', proxy.origin, '--open-from', 'loopback'] : [];
       const server: RunningServer = await startServer(
         0,
         '--public',
@@ -23,7 +24,7 @@ const test = live.extend<{ startTunnel: (options?: ProxyOptions, hasUrl?: boolea
         'loopback',
         '--stun',
         'off',
-        ...url,
+        ...addressOptions,
       );
       started.push({ proxy, server });
       return { proxy, server };
@@ -73,6 +74,12 @@ for (const [name, options, hasUrl] of [
     const usesWebSocket = hasUrl && !('ignoresUpgrades' in options);
     await expect(checked.getByText(/long polling/i)).toHaveCount(usesWebSocket ? 0 : 1);
   });
+
+test('nobody can open a room through the tunnel of the recipe @full', async ({ profile, startTunnel }) => {
+  const { proxy } = await startTunnel();
+  const stranger = await openPage(await profile.context(), `${proxy.origin}/?host=1&name=Eve`);
+  await expect(stranger.getByText('To open a room on this server')).toBeVisible();
+});
 
 const reply =
   (status: number, headers = {}): RequestListener =>
@@ -132,7 +139,7 @@ test('a host whose scripts fail to load during an outage opens the room once the
   profile,
   startTunnel,
 }) => {
-  const { proxy } = await startTunnel();
+  const { proxy } = await startTunnel({}, false);
   const page = await (await profile.context()).newPage();
   await page.route('**/assets/hosting-*.js', (route) => route.abort());
   await page.goto(proxy.origin, { waitUntil: 'networkidle' });
@@ -146,7 +153,7 @@ test('a host whose scripts fail to load during an outage opens the room once the
   await waitForJoin(page);
 });
 
-test('the teacher is told while the tunnel is down @full', async ({ profile, startTunnel }) => {
+test('the teacher is warned while the tunnel is down @full', async ({ profile, startTunnel }) => {
   const { proxy, server } = await startTunnel();
   proxy.answerWith(reply(502));
   const { page } = await openTab(await profile.context(), `${server.url}/?host=1&name=Ada`);
@@ -156,7 +163,7 @@ test('the teacher is told while the tunnel is down @full', async ({ profile, sta
   await expect(warning).toBeHidden(patiently);
 });
 
-test('the teacher is told if a tunnel reaches a server that lacks --public @full', async ({ profile }) => {
+test('the teacher is warned if a tunnel reaches a server that lacks --public @full', async ({ profile }) => {
   const server = await startServer();
   const proxy = await startProxy(() => server.port, '');
   try {
