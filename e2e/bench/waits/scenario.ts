@@ -50,8 +50,7 @@ async function openDevice(browser: Browser): Promise<BrowserContext> {
 
 async function* measureLessonWaits(teacher: Page, phones: readonly Page[]): Waits {
   const reach = (step: number, button: Locator): Promise<Wait> => {
-    // The hint is missing during a replay.
-    const scene = '.scene[aria-busy=false][data-running=false] .scene-hint';
+    const scene = '.scene[aria-busy=false][data-running=false]';
     const selector = `body:has([aria-label^="Step ${step} of"]) ${scene}`;
     return measureWait([button], phones, { selector, picture: '.figure svg' }, teacher);
   };

@@ -53,7 +53,8 @@ function watchRoom() {
   const toggledAtMs: number[] = [];
   const timer = setInterval(() => {
     const { running, paused, speed } = window.quorate.status();
-    const isPlaying = running && !paused && speed < 1 && document.querySelector('.scene-hint') !== null;
+    const isWatched = document.querySelector('.scene[data-running=true]') !== null;
+    const isPlaying = running && !paused && speed < 1 && isWatched;
     if (Number(isPlaying) !== toggledAtMs.length % 2) toggledAtMs.push(Date.now());
   }, 20);
   const stop = () => {
