@@ -15,7 +15,7 @@ test('a visitor outside the school’s networks cannot open a room or a check, b
   const outside = `http://localhost:${new URL(proxy.origin).port}`;
   try {
     const page = await context.newPage();
-    const heading = page.getByRole('heading', { name: 'Connect to your school’s network' });
+    const heading = page.getByRole('heading', { name: /^You can’t .* from here$/ });
     await page.goto(`${outside}/check/`);
     await page.getByText('Start a check').click();
     await expect(heading).toBeVisible();
@@ -60,7 +60,7 @@ test('after a restart, members outside keep running and rejoin once a member ins
     await server.stop();
     server = await startServer(server.port, ...options);
 
-    const notice = 'only a member on your school’s network can reopen it';
+    const notice = 'it can’t be reopened from your network';
     await expect(ada.page.getByText(notice)).toBeVisible();
     await expect(async () =>
       expect(await jun.submit({ op: 'get', path: '/before' })).toMatchObject({ value: 1 }),

@@ -78,7 +78,9 @@ for (const [name, options, hasUrl] of [
 test('nobody can open a room through the tunnel of the recipe @full', async ({ profile, startTunnel }) => {
   const { proxy } = await startTunnel();
   const stranger = await openPage(await profile.context(), `${proxy.origin}/?host=1&name=Eve`);
-  await expect(stranger.getByText('To open a room on this server')).toBeVisible();
+  await expect(
+    stranger.getByText('If the server runs on your computer, open it at localhost.'),
+  ).toBeVisible();
 });
 
 const reply =

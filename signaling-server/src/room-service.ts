@@ -37,7 +37,7 @@ const refusalMessages = {
   'other-host': 'The room with this code has another host.',
   'ambiguous-code': 'Two rooms have this code. Use the invitation link or the QR code.',
   'code-taken': 'Another room has the code of this key. Try again with a new key.',
-  'outside-network': 'This server lets only its school’s network open rooms.',
+  'outside-network': 'This server does not open rooms from your network.',
   'bad-proof': 'This connection has not proved that it holds the key of its node.',
   'bad-ticket': 'The ticket or the policy is not signed for this room.',
   'ticket-revoked': 'This ticket is no longer valid.',

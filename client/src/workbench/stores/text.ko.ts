@@ -17,7 +17,7 @@ export const errors: typeof errorsText.value = {
     '이 브라우저에 코드가 같은 다른 방이 저장되어 있습니다. 믿을 수 있는 초대라면 시크릿 창에서 여세요.',
   'outdated-room': '이전 버전의 Quorate에서 저장한 방입니다. 호스트가 방을 새로 열어야 합니다.',
   'outside-network':
-    '이 서버에서 방을 열려면 학교 Wi-Fi나 VPN에 연결해야 합니다. 방에 들어가거나 혼자 공부하는 것은 지금도 됩니다.',
+    '이 서버는 학교 Wi-Fi나 VPN처럼 허용된 네트워크에서만 방을 열 수 있습니다. 서버를 내 컴퓨터에서 실행 중이라면 localhost로 접속하세요. 방에 들어가거나 혼자 공부하는 것은 지금도 됩니다.',
   'room-full': '방이 가득 찼습니다.',
   'bad-name': '사용할 수 없는 이름입니다. 눈에 보이는 문자로 1~32자를 입력하세요.',
   'name-taken': '다른 노드가 이미 쓰고 있는 이름입니다. 다른 이름을 입력하세요.',
@@ -36,7 +36,7 @@ export const errors: typeof errorsText.value = {
 export const notices: typeof noticesText.value = {
   'server-upgraded': '서버의 Quorate 버전이 바뀌었습니다. 이 탭을 새로고침하면 같은 노드로 다시 연결됩니다.',
   'outside-network':
-    '서버에서 이 방이 닫혔습니다. 학교 네트워크에 있는 참가자가 접속하면 다시 열립니다. 연결된 탭은 계속 동작하니 이 탭을 열어 두세요.',
+    '서버에서 이 방이 닫혔고, 지금 네트워크에서는 다시 열 수 없습니다. 연결된 탭은 계속 동작하니 호스트가 다시 접속할 때까지 이 탭을 열어 두세요.',
   'load-failed': loadFailed,
   'not-persisted': '방의 최근 변경 내용이 아직 저장되지 않았습니다. 이 탭을 열어 두세요.',
   'room-discarded': '예전 버전의 Quorate에서 저장한 방입니다. 방을 새로 만드세요.',

@@ -19,7 +19,7 @@ export const errorsText = defineText('errors', {
     'This browser has another room with the same code. If you trust this invitation, open it in a private window.',
   'outdated-room': 'An older version of Quorate saved this room. The host must open a new one.',
   'outside-network':
-    'To open a room on this server, use your school’s Wi-Fi or VPN. From here, you can still join a room or learn on your own.',
+    'Use a network that this server allows, such as your school’s Wi-Fi or VPN. If the server runs on your computer, open it at localhost. You can still join a room or learn on your own.',
   'room-full': 'The room is full.',
   'bad-name': 'That name can’t be used: type 1 to 32 visible characters.',
   'name-taken': 'Another node already has that name. Choose a different one.',
@@ -39,7 +39,7 @@ export const noticesText = defineText('notices', {
   'server-upgraded':
     'The server now runs another version of Quorate. Reload this tab to reconnect as the same node.',
   'outside-network':
-    'The server has closed this room, and only a member on your school’s network can reopen it. Leave this tab open: connected tabs keep running.',
+    'The server has closed this room, and it can’t be reopened from your network. Leave this tab open until the host reconnects: connected tabs keep running.',
   'load-failed': loadFailed,
   'not-persisted': 'This browser has not saved the room’s latest changes. Keep this tab open.',
   'room-discarded': 'This room was saved by an older version of Quorate. Open a new room.',

@@ -71,8 +71,8 @@ const errors: {
 } = {
   busy: ['The server is full', 'Try again in a minute.'],
   'outside-network': [
-    'Connect to your school’s network',
-    'Only that network can start a check on this server. Connect to its Wi-Fi, and reload.',
+    'You can’t start a check from here',
+    'Connect to a network that this server allows, such as your school’s Wi-Fi, and reload. If the server runs on your computer, open it at localhost.',
   ],
   'out-of-date': ['This page is out of date', 'Reload it.'],
   'no-check': ['There is no check with this code', 'Scan the code that is on the teacher’s screen now.'],
