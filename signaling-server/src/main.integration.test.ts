@@ -1,6 +1,6 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { get } from 'node:https';
 import { createRequire } from 'node:module';
 import { connect } from 'node:net';
@@ -173,6 +173,27 @@ it('reads --open-from as a repeated option, as a list or from the environment', 
   expect(parse()).toMatchObject({ openFrom: ['192.0.2.0/24', '2001:db8::/32'] });
   expect(parse('--open-from', '10.0.0.5, 10.1.0.0/16', '--open-from', 'loopback')).toMatchObject({
     openFrom: ['10.0.0.5', '10.1.0.0/16', 'loopback'],
+  });
+});
+
+it('does not start from the systemd unit until the networks that may open rooms are set', async () => {
+  const unit = await readFile(new URL('../deploy/quorate.service', import.meta.url), 'utf8');
+  const words = unit.match(/^ExecStart=quorate (.+)$/m)?.[1]?.split(' ') ?? [];
+  // systemd replaces a variable in braces with exactly one argument, and omits an unset one without braces.
+  const parse = (networks: string) =>
+    createCommandLineParser('')
+      .exitOverride()
+      .configureOutput({ writeErr: () => undefined })
+      .parse(
+        words
+          .map((word) => word.replace(/^\$\{QUORATE_OPEN_FROM\}$/, networks))
+          .filter((word) => !word.startsWith('$')),
+        { from: 'user' },
+      );
+  expect(() => parse('')).toThrow('--open-from');
+  expect(parse('192.0.2.0/24 2001:db8::/32').opts()).toMatchObject({
+    public: true,
+    openFrom: ['192.0.2.0/24', '2001:db8::/32'],
   });
 });
 
