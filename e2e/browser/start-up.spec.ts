@@ -68,6 +68,39 @@ test('when the server is unreachable at start-up, the page keeps retrying and jo
   await waitForJoin(page);
 });
 
+// Chromium aborts its downloads when the network changes, as it does just after a device has joined the Wi-Fi.
+for (const [script, url] of [
+  ['the entry script', /\/assets\/index-[^/]+\.js$/],
+  ['a later script', /\/assets\/hosting-[^/]+\.js$/],
+] as const) {
+  test(`when the download of ${script} is interrupted, the page opens the room by itself @full`, async ({
+    page,
+    server,
+  }) => {
+    await page.route(url, (route) => route.abort(), { times: 1 });
+    const failed = page.waitForEvent('requestfailed', (request) => url.test(request.url()));
+    await page.goto(`${server.url}/?host=1&name=kim`, { waitUntil: 'commit' });
+    await failed;
+    await waitForJoin(page);
+  });
+}
+
+test('when a script keeps failing to load, the page reloads only once and then says so @full', async ({
+  page,
+  server,
+}) => {
+  let loads = 0;
+  page.on('request', (request) => {
+    if (request.isNavigationRequest()) loads += 1;
+  });
+  await page.route('**/assets/hosting-*.js', (route) => route.abort());
+  await page.goto(`${server.url}/?host=1&name=kim`, { waitUntil: 'commit' });
+  await expect.poll(() => loads).toBe(2);
+  await page.waitForLoadState('networkidle');
+  await expect(page.getByText('Part of this page did not load')).toBeVisible();
+  expect(loads).toBe(2);
+});
+
 test('without OPFS, a reloaded host is the same node with the same data', async ({ context, server }) => {
   await injectApiFailure(context, getDirectory);
   await injectApiFailure(context, { ...getDirectory, inWorker: true });

@@ -56,6 +56,12 @@ const watcherName = 'Watching';
 /** Time after which the page reports that start-up is slow. Start-up continues regardless. */
 const slowStartMs = 5_000;
 
+function wasReloaded(): boolean {
+  const [entry] = performance.getEntriesByType('navigation');
+  // Without an entry, assume a reload, so that the page cannot reload forever.
+  return !(entry instanceof PerformanceNavigationTiming) || entry.type === 'reload';
+}
+
 /** Connects this tab to a real room, with WebRTC links and a node running in a Web Worker. */
 export class BrowserConnection implements RoomConnection {
   readonly room = new RoomSignals(new Quorate());
@@ -81,6 +87,8 @@ export class BrowserConnection implements RoomConnection {
    * a server upgrade.
    */
   readonly #mayBeOutdated = parseRoute().page === 'home';
+  /** Whether the page was reloaded at a room's address. If its scripts fail again, another reload would loop. */
+  readonly #isRetry = parseRoute().page !== 'home' && wasReloaded();
   #claimed: IdentityClaim | null = null;
   /** The identity of the latest claim, even if joining with it has failed. */
   #lastIdentity: IdentityClaim['identity'] | null = null;
@@ -277,8 +285,8 @@ export class BrowserConnection implements RoomConnection {
       // The identity belongs to the newer tab, so it must not be deleted.
       this.#throwIfSuperseded();
       const error = toQuorateError(cause);
-      // A browser never retries a module that has failed to load. The home page's may have failed during an earlier outage.
-      if (error.code === 'load-failed' && ((await this.#server.waitUntilResponding()) || this.#mayBeOutdated))
+      // A browser never retries a module that has failed to load, and a change of network is enough to abort one.
+      if (error.code === 'load-failed' && ((await this.#server.waitUntilResponding()) || !this.#isRetry))
         window.location.reload();
       this.problem.value ??= { code: error.code, message: error.message };
       this.page.value = 'error';
