@@ -133,11 +133,15 @@ const routes = {
   sheet: define('playground/', { sheet: text, plan: optionalCount }),
   /** The simulator prints links with `seed`, and defines their other parameters in `parseSeedQuery`. */
   recording: define('playground/', {}, 'recording', 'seed'),
-  /** `play` is the assignment whose draft runs. With `protocol`, that protocol starts at once. */
+  /**
+   * `play` is the assignment whose draft runs. With `protocol`, that protocol starts at once, or its counterexample
+   * for the topic `show`.
+   */
   playground: define('playground/', {
     tabs: v.pipe(text, v.transform(parseTabs)),
     play: optionalText,
     protocol: optionalText,
+    show: optionalText,
     v: optionalText,
   }),
   contents: define('playground/', {}),
