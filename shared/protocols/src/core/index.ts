@@ -12,6 +12,7 @@ export * from './process.js';
 export * from './protocol.js';
 export * from './quorum.js';
 export * from './quota.js';
+export * from './rule-changes.js';
 export * from './rules.js';
 export * from './safety-rules.js';
 export * from './step.js';

@@ -4,6 +4,7 @@ import type { LazyClaim, SignedClaim } from './evidence.js';
 import type { Epoch, InstanceName, NodeId } from './ids.js';
 import type { ProcessPlacement, ProtocolInstances } from './instances.js';
 import type { PermittedSender, Signed } from './messages.js';
+import type { QuorumOption, SafetyRule } from './safety-rules.js';
 
 /**
  * The service that a protocol provides.
@@ -159,6 +160,15 @@ export interface Protocol<State, ClientState, Message, Options> {
   parseOptions(given: unknown): Options;
   /** The fields of `Options` that users can neither see nor set. */
   readonly limits?: { readonly [name: string]: unknown };
+  /** What a run's options may change in the algorithm, to show what it is for. */
+  readonly changeable?: {
+    /** The rules that `unsafeDisabledRules` may list. */
+    readonly rules: readonly SafetyRule[];
+    /** The options that set a quorum's size, in the order of the phases. */
+    readonly quorums?: readonly QuorumOption[];
+    /** Returns how many of the voters count towards a quorum. Defaults to all. The options may be partial. */
+    countQuorumMembers?(voters: number, options: unknown): number;
+  };
   /** Returns the options that suit slow motion, for a run on this many nodes that no lesson or lab directs. */
   freeClusterOptions(nodes: number): Partial<Options> & OptionOverrides;
   /**
@@ -218,7 +228,14 @@ export interface Protocol<State, ClientState, Message, Options> {
  */
 export type ProtocolManifest<Message, Options> = Pick<
   Protocol<unknown, unknown, Message, Options>,
-  'name' | 'kind' | 'voters' | 'parseOptions' | 'limits' | 'freeClusterOptions' | 'byzantineStrategies'
+  | 'name'
+  | 'kind'
+  | 'voters'
+  | 'parseOptions'
+  | 'limits'
+  | 'changeable'
+  | 'freeClusterOptions'
+  | 'byzantineStrategies'
 > & {
   readonly instances: ProcessPlacement;
   readonly signed?: Pick<ProtocolSigningSpec<Message, Options>, 'claimOf'>;

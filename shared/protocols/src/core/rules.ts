@@ -39,7 +39,7 @@ export type ReasonSpec = {
   readonly isRoutine?: true;
 };
 
-/** A row of a protocol's table of rules. A run can change the rule if its id is a `SafetyRule`. */
+/** A row of a protocol's table of rules. A run can switch it off if the protocol's manifest lists its id. */
 export type RuleSpec = {
   /** Rules of one group are shown together, in the table's order, like the lines of a procedure. */
   readonly group: string;

@@ -1,7 +1,7 @@
 import { shortRetries } from '../common/client/index.js';
 import { computeShortDigest, type LazyClaim, maxVoters, type ProtocolManifest } from '../core/index.js';
 import type { MultiPaxosMessage, SlotValue } from './messages.js';
-import { limits, type MultiPaxosOptions, parseOptions } from './options.js';
+import { limits, type MultiPaxosOptions, parseOptions, switchableRules } from './options.js';
 
 /** The manifest of Multi-Paxos: the metadata that the UI needs without loading the implementation. */
 export const multiPaxosManifest = {
@@ -11,6 +11,7 @@ export const multiPaxosManifest = {
   voters: { min: 3, max: maxVoters, canChange: false },
   limits,
   parseOptions,
+  changeable: { rules: switchableRules },
   freeClusterOptions: () => ({
     ...shortRetries,
     fastElections: true,

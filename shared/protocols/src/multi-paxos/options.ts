@@ -49,6 +49,8 @@ export type MultiPaxosOptions = ClientOptions & {
   readonly unsafeDisabledRules: readonly SafetyRule[];
 } & Limits<typeof limits>;
 
+export const switchableRules: readonly SafetyRule[] = ['deduplication'];
+
 export const optionSpecs = {
   electionTimeoutMinMs: { defaultValue: 150, min: 100, max: 60_000 },
   electionTimeoutMaxMs: { defaultValue: 300, min: 100, max: 60_000 },
@@ -59,7 +61,7 @@ export const optionSpecs = {
   snapshotEverySlots: { defaultValue: 4_096, min: 1, max: 1_000_000 },
   snapshotTrailingSlots: { defaultValue: 512, min: 0, max: 1_000_000 },
   ...clientOptionSpecs,
-  unsafeDisabledRules: createDisabledRulesParser('deduplication'),
+  unsafeDisabledRules: createDisabledRulesParser(switchableRules),
 } as const;
 
 /** Limits that only the simulator and tests change. */

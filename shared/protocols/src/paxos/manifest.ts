@@ -1,7 +1,7 @@
-import { type LazyClaim, majority, maxVoters, type ProtocolManifest } from '../core/index.js';
+import { type LazyClaim, maxVoters, type ProtocolManifest } from '../core/index.js';
 import type { PaxosMessage } from './messages.js';
-import { limits, type PaxosOptions, parseOptions } from './options.js';
-import { assignRoles } from './roles.js';
+import { limits, type PaxosOptions, parseOptions, switchableRules } from './options.js';
+import { countAcceptors, getPhaseQuorumSize } from './roles.js';
 import { computeValueId } from './value-id.js';
 
 /** The manifest of single-decree Paxos: the metadata that the UI needs without loading the implementation. */
@@ -13,6 +13,11 @@ export const paxosManifest = {
   voters: { min: 3, max: maxVoters, canChange: false },
   limits,
   parseOptions,
+  changeable: {
+    rules: switchableRules,
+    quorums: ['phase1QuorumSize', 'phase2QuorumSize'],
+    countQuorumMembers: (voters, options) => countAcceptors(voters, parseOptions(options)),
+  },
   freeClusterOptions: () => ({}),
   byzantineStrategies: ['equivocating'],
   faultModel: { maxCrashes: crashesTolerated },
@@ -21,13 +26,17 @@ export const paxosManifest = {
 } satisfies ProtocolManifest<PaxosMessage, PaxosOptions>;
 
 /**
- * Returns how many nodes may crash while at least one proposer and a majority of the acceptors are sure to
+ * Returns how many nodes may crash while at least one proposer and each phase's quorum are sure to
  * remain.
  */
 function crashesTolerated(voters: number, options: PaxosOptions): number {
-  const names = Array.from({ length: voters }, (_, i) => `${i}`);
-  const { proposers, acceptors } = assignRoles(names, options);
-  return Math.min(proposers.length - 1, acceptors.length - majority(acceptors.length));
+  const acceptors = countAcceptors(voters, options);
+  const proposers = voters - acceptors || voters;
+  const needed = Math.max(
+    getPhaseQuorumSize(1, acceptors, options),
+    getPhaseQuorumSize(2, acceptors, options),
+  );
+  return Math.min(proposers - 1, acceptors - needed);
 }
 
 /**

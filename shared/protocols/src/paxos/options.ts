@@ -1,4 +1,10 @@
-import { createDisabledRulesParser, type Limits, parseNamedOptions, type SafetyRule } from '../core/index.js';
+import {
+  createDisabledRulesParser,
+  type Limits,
+  maxVoters,
+  parseNamedOptions,
+  type SafetyRule,
+} from '../core/index.js';
 
 /**
  * Upper bound on the configurable size of a value (`valueBytesMax`). It is well below the maximum size of a
@@ -29,12 +35,25 @@ export type PaxosOptions = {
   readonly askMs: number;
   /** When a request fails with `timeout`. Its value may still be chosen. */
   readonly requestTimeoutMs: number;
+  /** The number of promises that a proposer needs, or 0 for a majority of the acceptors. */
+  readonly phase1QuorumSize: number;
+  /**
+   * The number of acceptances that choose a value, or 0 for a majority of the acceptors. Paxos is safe if the two
+   * sizes add up to more than the number of acceptors.
+   */
+  readonly phase2QuorumSize: number;
   /**
    * A list of safety rules to switch off, for teaching. It is empty by default, and may contain
-   * `adopt-accepted-value`, `keep-promise`.
+   * `adopt-accepted-value`, `keep-promise`, `save-promises`.
    */
   readonly unsafeDisabledRules: readonly SafetyRule[];
 } & Limits<typeof limits>;
+
+export const switchableRules: readonly SafetyRule[] = [
+  'adopt-accepted-value',
+  'keep-promise',
+  'save-promises',
+];
 
 export const optionSpecs = {
   proposers: { defaultValue: 0, min: 0, max: 8 },
@@ -42,7 +61,9 @@ export const optionSpecs = {
   backoffMs: { defaultValue: 100, min: 0, max: 1_000 },
   askMs: { defaultValue: 400, min: 20, max: 2_000 },
   requestTimeoutMs: { defaultValue: 60_000, min: 1_000, max: 600_000 },
-  unsafeDisabledRules: createDisabledRulesParser('adopt-accepted-value', 'keep-promise'),
+  phase1QuorumSize: { defaultValue: 0, min: 0, max: maxVoters },
+  phase2QuorumSize: { defaultValue: 0, min: 0, max: maxVoters },
+  unsafeDisabledRules: createDisabledRulesParser(switchableRules),
 } as const;
 
 /** Limits that only the simulator and tests change. */

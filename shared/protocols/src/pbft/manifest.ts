@@ -16,7 +16,7 @@ import {
   type PbftMessage,
   type ProposalBody,
 } from './messages.js';
-import { limits, type PbftOptions, parseOptions } from './options.js';
+import { limits, type PbftOptions, parseOptions, switchableRules } from './options.js';
 import { createReplicaGroup, getPrimaryForView } from './replica-group.js';
 import { checkpointBodySchema, newViewBodySchema, proposalBodySchema } from './statement-schemas.js';
 
@@ -33,12 +33,13 @@ export const pbftManifest = {
   },
   limits,
   parseOptions,
+  changeable: { rules: switchableRules, quorums: ['quorumSize'] },
   freeClusterOptions: () => ({ fastViewChanges: true, retryMinMs: 200, viewTimeoutMs: 400 }),
   byzantineStrategies: ['equivocating', 'forge-votes', 'colluding'],
   signed: { claimOf: extractPbftEquivocationClaim },
   faultModel: {
     // The remaining replicas must still form a quorum.
-    maxCrashes: (voters) => voters - byzantineQuorumSize(voters),
+    maxCrashes: (voters, { quorumSize }) => voters - (quorumSize || byzantineQuorumSize(voters)),
     maxByzantineNodes: byzantineFaultsTolerated,
   },
   invariants: {},

@@ -4,8 +4,21 @@ import {
   clientLimits,
   clientOptionSpecs,
 } from '../common/client/index.js';
-import { type Limits, maxQuotaMembers, OptionsError, parseNamedOptions } from '../core/index.js';
-import { maxBatchRequests, maxRequestsPerClient, maxTrackedClients, maxWatermarkWindow } from './messages.js';
+import {
+  createDisabledRulesParser,
+  type Limits,
+  maxQuotaMembers,
+  OptionsError,
+  parseNamedOptions,
+  type SafetyRule,
+} from '../core/index.js';
+import {
+  maxBatchRequests,
+  maxReplicas,
+  maxRequestsPerClient,
+  maxTrackedClients,
+  maxWatermarkWindow,
+} from './messages.js';
 
 /** PBFT's options. Durations are in milliseconds on the cluster's clock, which can be slowed or paused. */
 export type PbftOptions = ClientOptions & {
@@ -39,6 +52,16 @@ export type PbftOptions = ClientOptions & {
   readonly statusMs: number;
   /** Writes the digest of each pending request to the trace. Playing a Byzantine node by hand needs it. */
   readonly traceRequests: boolean;
+  /**
+   * The number of replicas that prepare, commit, change the view and make a checkpoint stable, or 0 for the standard
+   * size, which is 2f + 1 of 3f + 1. A size q is safe for n replicas if 2q − n > f.
+   */
+  readonly quorumSize: number;
+  /**
+   * A list of safety rules to switch off, for teaching. It is empty by default, and may contain `commit-phase`,
+   * `check-new-view`.
+   */
+  readonly unsafeDisabledRules: readonly SafetyRule[];
 } & Limits<typeof limits>;
 
 /** The timeouts of `fastViewChanges`. In slow motion, a message takes 25 ms. */
@@ -50,6 +73,8 @@ export const slowMotionTimeoutsMs = {
   /** Longer than a phase, so that a replica that makes progress never asks for retransmissions. */
   status: 40,
 } as const;
+
+export const switchableRules: readonly SafetyRule[] = ['commit-phase', 'check-new-view'];
 
 export const optionSpecs = {
   requestsPerBatchMax: { defaultValue: 1, min: 1, max: maxBatchRequests },
@@ -66,6 +91,8 @@ export const optionSpecs = {
   // A PBFT client retransmits to all replicas, which costs more than retrying a single server.
   retryMinMs: { ...clientOptionSpecs.retryMinMs, defaultValue: 300 },
   retryMaxMs: { ...clientOptionSpecs.retryMaxMs, defaultValue: 4_000 },
+  quorumSize: { defaultValue: 0, min: 0, max: maxReplicas },
+  unsafeDisabledRules: createDisabledRulesParser(switchableRules),
 } as const;
 
 /** Limits that only the simulator and tests change. */

@@ -2,6 +2,7 @@ import { shortRetries } from '../common/client/index.js';
 import {
   computeShortDigest,
   type LazyClaim,
+  majority,
   maxVoters,
   type NodeId,
   type ProtocolManifest,
@@ -10,7 +11,7 @@ import {
 import { encodeCanonical } from '../encoding/index.js';
 import type { LogEntry } from './log.js';
 import type { RaftMessage } from './messages.js';
-import { limits, parseOptions, type RaftOptions } from './options.js';
+import { limits, parseOptions, type RaftOptions, switchableRules } from './options.js';
 
 /** Raft's manifest: the metadata that pages need without loading the implementation. */
 export const raftManifest = {
@@ -26,9 +27,10 @@ export const raftManifest = {
   },
   limits,
   parseOptions,
+  changeable: { rules: switchableRules, quorums: ['quorumSize'] },
   freeClusterOptions: () => ({ ...shortRetries, fastElections: true }),
   byzantineStrategies: ['equivocating'],
-  faultModel: {},
+  faultModel: { maxCrashes: (voters, { quorumSize }) => voters - (quorumSize || majority(voters)) },
   // Raft trusts its servers, so no message is signed.
   invariants: { claims: extractRaftEquivocationClaims },
 } satisfies ProtocolManifest<RaftMessage, RaftOptions>;

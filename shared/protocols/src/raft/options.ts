@@ -7,6 +7,7 @@ import {
 import {
   createDisabledRulesParser,
   type Limits,
+  maxVoters,
   OptionsError,
   parseNamedOptions,
   type SafetyRule,
@@ -49,12 +50,27 @@ export type RaftOptions = ClientOptions & {
   /** Entries retained after a snapshot for lagging servers, up to 4 MiB. */
   readonly snapshotTrailingEntries: number;
   /**
+   * The number of voters that elect a leader, commit an entry and confirm a read, or 0 for a majority. Half of the
+   * voters or fewer is unsafe. With any size but 0, the voters cannot change.
+   */
+  readonly quorumSize: number;
+  /**
    * A list of safety rules to switch off, for teaching. It is empty by default, and may contain
-   * `election-restriction`, `commit-current-term-only`, `log-consistency-check`, `joint-consensus`,
-   * `deduplication`.
+   * `election-restriction`, `commit-current-term-only`, `log-consistency-check`, `save-vote`,
+   * `confirm-reads`, `joint-consensus`, `deduplication`.
    */
   readonly unsafeDisabledRules: readonly SafetyRule[];
 } & Limits<typeof limits>;
+
+export const switchableRules: readonly SafetyRule[] = [
+  'election-restriction',
+  'commit-current-term-only',
+  'log-consistency-check',
+  'save-vote',
+  'confirm-reads',
+  'joint-consensus',
+  'deduplication',
+];
 
 /** The default value and valid range of each Raft option. */
 export const optionSpecs = {
@@ -70,13 +86,8 @@ export const optionSpecs = {
   snapshotEveryEntries: { defaultValue: 4_096, min: 1, max: 1_000_000 },
   snapshotTrailingEntries: { defaultValue: 512, min: 0, max: 1_000_000 },
   ...clientOptionSpecs,
-  unsafeDisabledRules: createDisabledRulesParser(
-    'election-restriction',
-    'commit-current-term-only',
-    'log-consistency-check',
-    'joint-consensus',
-    'deduplication',
-  ),
+  quorumSize: { defaultValue: 0, min: 0, max: maxVoters },
+  unsafeDisabledRules: createDisabledRulesParser(switchableRules),
 } as const;
 
 /** Limits that only the simulator and tests change. */

@@ -7,7 +7,7 @@ import {
   type ProtocolManifest,
 } from '../core/index.js';
 import type { ZabMessage } from './messages.js';
-import { limits, parseOptions, type ZabOptions } from './options.js';
+import { limits, parseOptions, switchableRules, type ZabOptions } from './options.js';
 import { formatZxid } from './zxid.js';
 
 /** ZAB's manifest: the protocol metadata that the UI can use without loading the implementation. */
@@ -18,6 +18,7 @@ export const zabManifest = {
   voters: { min: 3, max: maxVoters, canChange: false },
   limits,
   parseOptions,
+  changeable: { rules: switchableRules },
   // A tick outlasts a round trip, so that discovery repeats no message.
   freeClusterOptions: () => ({ ...shortRetries, fastElections: true, tickMs: 60, syncLimit: 4 }),
   byzantineStrategies: ['equivocating'],

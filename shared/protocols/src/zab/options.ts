@@ -52,6 +52,12 @@ export type ZabOptions = ClientOptions & {
  * The default value and valid range of each ZAB option. The minimum `syncLimit` of four ticks allows for lost
  * pings, a disk write and a round trip.
  */
+export const switchableRules: readonly SafetyRule[] = [
+  'reject-older-epochs',
+  'most-recent-history',
+  'deduplication',
+];
+
 export const optionSpecs = {
   tickMs: { defaultValue: 50, min: 20, max: 250 },
   syncLimit: { defaultValue: 8, min: 4, max: 20 },
@@ -60,11 +66,7 @@ export const optionSpecs = {
   snapshotEveryTransactions: { defaultValue: 4_096, min: 1, max: 1_000_000 },
   snapshotTrailingTransactions: { defaultValue: 512, min: 0, max: 1_000_000 },
   ...clientOptionSpecs,
-  unsafeDisabledRules: createDisabledRulesParser(
-    'reject-older-epochs',
-    'most-recent-history',
-    'deduplication',
-  ),
+  unsafeDisabledRules: createDisabledRulesParser(switchableRules),
 } as const;
 
 /** Limits that only the simulator and tests change. */
