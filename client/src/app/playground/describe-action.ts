@@ -44,6 +44,7 @@ export function describeAction(
   switch (action.type) {
     case 'crash':
     case 'restart':
+    case 'restartWithEmptyDisk':
       return text[action.type](roster.nameOf(action.node));
     case 'transferLeadership':
       return text.leads(roster.nameOf(action.to));

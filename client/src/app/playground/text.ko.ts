@@ -36,6 +36,7 @@ export const branches: typeof branchesText.value = {
   tooLong:
     '저장 한도인 한 시간이 지났습니다. 이후의 동작은 저장되지 않고, 새로고침하면 이 시점으로 돌아갑니다.',
   actions: {
+    restartWithEmptyDisk: (name) => `${name} 빈 디스크로 재시작`,
     crash: (name) => `${name} 다운`,
     restart: (name) => `${name} 재시작`,
     message: '메시지',

@@ -37,6 +37,7 @@ export const branchesText = defineText('branches', {
   tooLong:
     'The one-hour limit has been reached. Further actions are not saved, and a reload returns to this point.',
   actions: {
+    restartWithEmptyDisk: (name: string) => `${name} restarts with an empty disk`,
     crash: (name: string) => `${name} crashes`,
     restart: (name: string) => `${name} restarts`,
     message: 'a message',

@@ -42,6 +42,8 @@ export interface InvariantChecker<State, Message> {
   ): Violation | null;
   /** Records that a node has crashed and lost its memory and its incomplete writes. */
   afterCrash(node: NodeId): void;
+  /** Records that a crashed node's disk has been erased, so that what it forgets is not reported as a violation. */
+  afterDiskLoss?(node: NodeId): void;
   /**
    * Marks a node as Byzantine, so that its steps and messages are no longer checked. Absent if the protocol
    * tolerates no Byzantine nodes.

@@ -93,6 +93,8 @@ export interface FaultModel<Options> {
   maxCrashes?(voters: number, options: Options): number;
   /** Returns how many voters may be Byzantine. Defaults to none. */
   maxByzantineNodes?(voters: number): number;
+  /** True if the protocol assumes FIFO links. A manual step then cannot make a message overtake an earlier one. */
+  readonly assumesOrderedLinks?: boolean;
   /**
    * Returns the clock assumptions that linearizable reads need under these options, or null if there are
    * none.
@@ -239,7 +241,7 @@ export type ProtocolManifest<Message, Options> = Pick<
 > & {
   readonly instances: ProcessPlacement;
   readonly signed?: Pick<ProtocolSigningSpec<Message, Options>, 'claimOf'>;
-  readonly faultModel: Pick<FaultModel<Options>, 'maxCrashes' | 'maxByzantineNodes'>;
+  readonly faultModel: Pick<FaultModel<Options>, 'maxCrashes' | 'maxByzantineNodes' | 'assumesOrderedLinks'>;
   readonly invariants: Pick<ProtocolInvariants<unknown, Message>, 'claims'>;
 };
 

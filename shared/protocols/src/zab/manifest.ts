@@ -22,7 +22,7 @@ export const zabManifest = {
   // A tick outlasts a round trip, so that discovery repeats no message.
   freeClusterOptions: () => ({ ...shortRetries, fastElections: true, tickMs: 60, syncLimit: 4 }),
   byzantineStrategies: ['equivocating'],
-  faultModel: {},
+  faultModel: { assumesOrderedLinks: true },
   // ZAB trusts its servers, so no message is signed.
   invariants: { claims: extractZabClaims },
 } satisfies ProtocolManifest<ZabMessage, ZabOptions>;

@@ -48,6 +48,7 @@ export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
   valueIn: (message) => (message.type === 'propose' ? message.transactions.at(-1)?.command : undefined),
   criticalTimeoutMs: ({ tickMs, syncLimit }) => tickMs * syncLimit,
   faultModel: {
+    ...zabManifest.faultModel,
     links: ({ tickMs, syncLimit }) => ({
       roundTripMs: (tickMs * syncLimit) / 2,
       heartbeatMs: tickMs,

@@ -20,6 +20,7 @@ import { listInitialWrites } from '../situation/index.js';
 import type { RunningTimer, StepCause, TraceEventBody } from '../trace/index.js';
 import type { BreakpointTable } from './breakpoints/breakpoint-table.js';
 import { decodeDiskContents, encodeDiskOps } from './disk/disk-codec.js';
+import { openAfterDiskLoss } from './disk/disk-loss.js';
 import { openWithInitialState } from './disk/initial-state.js';
 import { maxSlowMotionTimerSpeed, snapshotAbandonTimeoutMs } from './limits.js';
 import { ConnectionRequests } from './links/connection-requests.js';
@@ -140,24 +141,30 @@ export class Instance implements Stepper {
   /** Opens the disk area, recovers the store and dispatches `start` to the `Process`. */
   start(started: () => void): void {
     const { node, spec } = this.run;
-    const { situation, voters } = spec;
-    const line = this.name === serverInstanceName ? situation?.nodes[voters.indexOf(node.self)] : undefined;
-    const onOpen = (error: Error | null, contents: DiskAreaContents, isFirstStart = false): void => {
+    const { situation, voters, diskLosses = 0 } = spec;
+    const isSeeded = this.name === serverInstanceName && diskLosses === 0;
+    const line = isSeeded ? situation?.nodes[voters.indexOf(node.self)] : undefined;
+    const fail = (error: Error): void => {
+      if (!this.loop.isClosed()) node.runtime.fail('its disk could not be opened', error);
+    };
+    const onOpen = (error: Error | null, contents: DiskAreaContents, isFresh = false): void => {
       if (this.loop.isClosed()) return;
-      if (error !== null) return node.runtime.fail('its disk could not be opened', error);
+      if (error !== null) return fail(error);
       // Check for sleep before this `Process` starts: `start` must be its first event, and it has no timing
       // assumptions yet.
       node.sleepDetector.check();
-      this.startsCrashed = line?.isCrashed === true && !(spec.isRestarted ?? !isFirstStart);
-      this.loop.guard(() => this.recover(contents, isFirstStart || this.startsCrashed, started));
+      this.startsCrashed = line?.isCrashed === true && !(spec.isRestarted ?? !isFresh);
+      this.loop.guard(() => this.recover(contents, isFresh || this.startsCrashed, started));
       if (this.startsCrashed && this.running) node.runtime.crashInitially(spec.run);
     };
     const { disk } = node.options.ports;
-    if (situation === undefined || line === undefined) disk.open(this.area, onOpen);
+    if (diskLosses > 0) openAfterDiskLoss(disk, this.area, diskLosses, onOpen, fail);
+    else if (situation === undefined || line === undefined) disk.open(this.area, onOpen);
     else openWithInitialState(disk, this.area, () => listInitialWrites(situation, voters, node.self), onOpen);
   }
 
-  private recover(contents: DiskAreaContents, isTyped: boolean, started: () => void): void {
+  /** `isFresh` means that no earlier incarnation wrote `contents`: they are a situation's, or have just been erased. */
+  private recover(contents: DiskAreaContents, isFresh: boolean, started: () => void): void {
     if (this.loop.isClosed()) return;
     const { node, spec, tracer } = this.run;
     const disk = decodeDiskContents(
@@ -167,7 +174,8 @@ export class Instance implements Stepper {
     if (contents.snapshot !== null) this.store.recover(contents.snapshot);
     const hasState = contents.log.length > 0 || contents.values.size > 0 || contents.snapshot !== null;
     // The typed state is where the run begins, so the screens must not tell of a restart.
-    this.trace({ type: 'started', recovered: hasState && !isTyped });
+    const isDiskLost = isFresh && (spec.diskLosses ?? 0) > 0;
+    this.trace({ type: 'started', recovered: hasState && !isFresh, ...(isDiskLost && { isDiskLost }) });
     if (contents.snapshot !== null) this.store.traceRestored(contents.snapshot.index);
     this.loop.start({ type: 'start', disk }, started);
     if (node.tracing && this.running && this.name === serverInstanceName) tracer.reportDisk(disk);

@@ -48,6 +48,8 @@ export type RunSpec = {
   readonly situation?: Situation | undefined;
   /** Whether someone has restarted this node, if the situation has it crashed. By default, every later start is a restart. */
   readonly isRestarted?: boolean | undefined;
+  /** How often this node has been restarted with an empty disk in this run. Raising it erases the node's data of the run. */
+  readonly diskLosses?: number | undefined;
 };
 
 /**

@@ -128,7 +128,7 @@ export class Run {
     return this.services.links.counts();
   }
 
-  /** Returns the ids of the queued messages that the `step` method can deliver or drop next. */
+  /** Returns the ids of the queued messages that are next on their links. */
   waitingMessages(): readonly string[] {
     return this.inbound.nextMessageIds();
   }

@@ -106,7 +106,8 @@ export type TraceEventBody =
       readonly speed: number;
       readonly paused: boolean;
     }
-  | { readonly type: 'started'; readonly recovered: boolean }
+  /** `isDiskLost` is set if the node has been restarted with an empty disk. */
+  | { readonly type: 'started'; readonly recovered: boolean; readonly isDiskLost?: true }
   | { readonly type: 'stopped' }
   | { readonly type: 'crashed'; readonly why: string }
   | {

@@ -175,7 +175,7 @@ const schemas = {
     speed,
     paused: v.boolean(),
   }),
-  started: event('started', { recovered: v.boolean() }),
+  started: event('started', { recovered: v.boolean(), isDiskLost: v.exactOptional(v.literal(true)) }),
   stopped: event('stopped', {}),
   crashed: event('crashed', { why: text }),
   sent: event('sent', { message: name, to: name, info, bytes: CounterSchema, reasons }),

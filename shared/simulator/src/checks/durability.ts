@@ -50,6 +50,11 @@ export class DurabilityChecker {
     this.diskOf(node, instance).reset(contents);
   }
 
+  /** Stops expecting a node's earlier writes. */
+  afterDiskLoss(node: NodeId): void {
+    for (const disk of this.disks.get(node)?.values() ?? []) disk.isLost = true;
+  }
+
   private diskOf(node: NodeId, instance: string): DiskModel {
     const disks = this.disks.get(node) ?? new Map<string, DiskModel>();
     let disk = disks.get(instance);
@@ -66,6 +71,8 @@ export class DurabilityChecker {
  * writes).
  */
 class DiskModel {
+  /** True from the loss of the disk until a write shows that the erasure is durable. */
+  isLost = false;
   private values = new Map<string, unknown>();
   private log: { readonly index: Index; readonly value: unknown }[] = [];
   private snapshot: PendingWrite['snapshot'] = null;
@@ -78,7 +85,7 @@ class DiskModel {
   restart(found: DiskContents): string | null {
     const pending = this.pending.splice(0);
     const promised = this.text();
-    let matches = this.equals(found);
+    let matches = this.isLost || this.equals(found);
     for (const write of pending) {
       if (matches) break;
       this.apply(write);
@@ -119,6 +126,7 @@ class DiskModel {
   /** Marks the write `id` as durable, together with all earlier ones, because writes complete in order. */
   private settle(id: string): void {
     const last = this.pending.findIndex((write) => write.id === id);
+    if (last >= 0) this.isLost = false;
     for (const write of this.pending.splice(0, last + 1)) this.apply(write);
   }
 

@@ -57,6 +57,7 @@ export class InvariantMonitor {
   private readonly states = new Map<NodeId, unknown>();
   /** The nodes that have been Byzantine at any time. */
   private readonly byzantine = new Set<NodeId>();
+  private readonly lostDisks = new Set<NodeId>();
   private readonly proven = new Set<NodeId>();
   private readonly found: SimulationViolation[] = [];
   private stepCount = 0;
@@ -125,13 +126,20 @@ export class InvariantMonitor {
     this.reads?.afterCrash(node);
   }
 
+  /** Records that a crashed node's disk has been erased. Forgetting is no violation, but its consequences are. */
+  afterDiskLoss(node: NodeId): void {
+    this.lostDisks.add(node);
+    this.durability.afterDiskLoss(node);
+    this.checker.afterDiskLoss?.(node);
+  }
+
   /**
    * Records a proof of equivocation that `node` has obtained. Reports a violation if the accused signer is
-   * not Byzantine, because a correct node never equivocates, even across crashes.
+   * not Byzantine, because a correct node never equivocates, even across crashes, unless it has lost its disk.
    */
   afterEvidence(node: NodeId, { signer, slot, statements: [first, second] }: EquivocationProof): void {
     this.proven.add(signer);
-    if (this.byzantine.has(signer)) return;
+    if (this.byzantine.has(signer) || this.lostDisks.has(signer)) return;
     const reason = `${signer}, a correct node, signed two statements for ${slot}, received from ${first.from} and ${second.from}`;
     this.report({ invariant: 'false-evidence', node, reason });
   }

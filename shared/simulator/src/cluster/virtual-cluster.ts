@@ -99,6 +99,7 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
   private activeFaults: readonly FaultWithId[] = [];
   private activeBreakpoints: readonly BreakpointWithId[] = [];
   private readonly hitBy = new Map<string, NodeId>();
+  private readonly diskLosses = new Map<NodeId, number>();
   private playback = { speed: 1, isPaused: false };
 
   constructor(options: VirtualClusterOptions<Network>) {
@@ -200,6 +201,14 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
   crash(node: VirtualNode, survivingWrites = 0): void {
     node.crash(survivingWrites);
     this.afterCrash(node.id);
+  }
+
+  /** Crashes a node if it is up, and starts it without its data. It keeps its identity and its vote. */
+  restartWithEmptyDisk(node: VirtualNode): void {
+    if (node.up) this.crash(node);
+    this.diskLosses.set(node.id, (this.diskLosses.get(node.id) ?? 0) + 1);
+    this.monitor.afterDiskLoss(node.id);
+    node.start();
   }
 
   /** Removes a node permanently, and erases its disk if `isDiskLost` is set. */
@@ -317,7 +326,8 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
   private startRun(runtime: Runtime): Run | undefined {
     const { run, protocol, voters, protocolOptions: options, situation } = this.options;
     const instances = getProcessNamesForNode(protocol, this.isServer(runtime.self));
-    runtime.startRun({ run, protocol, voters, options, instances, situation });
+    const diskLosses = this.diskLosses.get(runtime.self);
+    runtime.startRun({ run, protocol, voters, options, instances, situation, diskLosses });
     runtime.setByzantine(run, this.byzantineSpecs.get(runtime.self) ?? null);
     runtime.setFaults(run, this.activeFaults);
     this.applyBreakpoints(runtime);

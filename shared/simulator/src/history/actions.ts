@@ -30,7 +30,7 @@ export const simulationActionSchema = v.variant('type', [
   }),
   v.object({ type: v.literal('reconfigure'), node, voters: listOf(node) }),
   v.object({ type: v.literal('transferLeadership'), node, to: node }),
-  v.object({ type: v.picklist(['crash', 'restart', 'reveal']), node }),
+  v.object({ type: v.picklist(['crash', 'restart', 'restartWithEmptyDisk', 'reveal']), node }),
   v.object({
     type: v.picklist(['addFaults', 'setFaults']),
     faults: listOf(v.object({ id: name, fault: faultSchema })),
@@ -115,6 +115,8 @@ function change(
       return;
     case 'restart':
       return cluster.node(action.node).start();
+    case 'restartWithEmptyDisk':
+      return cluster.restartWithEmptyDisk(cluster.node(action.node));
     case 'addFaults':
       return cluster.setFaults(requireAtMost(maxFaults, [...cluster.faults, ...action.faults]));
     case 'setFaults':

@@ -105,9 +105,12 @@ export class InboundPipeline {
     return [...this.inboxes.values()].flatMap((inbox) => inbox.next().flatMap(({ id }) => id ?? []));
   }
 
-  /** Delivers or drops one message immediately, regardless of its due time. Returns null on success. */
+  /**
+   * Delivers or drops one message immediately, regardless of its due time. It overtakes earlier messages on its link,
+   * unless the protocol assumes order. Returns null on success.
+   */
   deliverOrDrop(message: string, kind: Exclude<MessageStepKind, 'delay'>): ManualStepError | null {
-    const { node, tracer } = this.run;
+    const { node, spec, tracer } = this.run;
     let error: ManualStepError = 'not-pending';
     for (const [name, inbox] of this.inboxes) {
       const outcome = inbox.takeNow(
@@ -117,6 +120,7 @@ export class InboundPipeline {
           this.deliver(name, from, arrived);
           if (kind === 'duplicate') this.deliver(name, from, arrived);
         },
+        spec.protocol.faultModel.assumesOrderedLinks !== true,
       );
       if (outcome === 'taken') return null;
       if (outcome === 'not-first') error = outcome;

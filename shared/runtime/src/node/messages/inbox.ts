@@ -96,16 +96,17 @@ export class Inbox<Item> {
 
   /**
    * Removes the matching item and passes it to `take` immediately, even while paused. Does nothing if the
-   * item is behind another from the same sender or is still being verified.
+   * item is still being verified, or is behind another from the same sender and may not overtake it.
    */
   takeNow(
     matches: (item: Item) => boolean,
     take: (from: NodeId, item: Item) => void,
+    mayOvertake = false,
   ): 'taken' | 'not-first' | 'not-pending' {
     for (const [from, queue] of this.peers) {
       const match = inOrder(queue).find(({ item, state }) => state === 'ready' && matches(item));
       if (match === undefined) continue;
-      if (match !== nextOf(queue)) return 'not-first';
+      if (!mayOvertake && match !== nextOf(queue)) return 'not-first';
       this.take(from, queue, match);
       take(from, match.item);
       this.drain(from);
@@ -206,7 +207,12 @@ export class Inbox<Item> {
   }
 
   private take(from: NodeId, queue: Queue<Item>, next: Waiting<Item>): void {
-    (queue.plain[0] === next ? queue.plain : queue.signed).shift();
+    if (queue.plain[0] === next) queue.plain.shift();
+    else if (queue.signed[0] === next) queue.signed.shift();
+    else {
+      const list = queue.plain.includes(next) ? queue.plain : queue.signed;
+      list.splice(list.indexOf(next), 1);
+    }
     queue.bytes -= next.bytes;
     this.count -= 1;
     this.bytes -= next.bytes;

@@ -71,17 +71,16 @@ describe('stepping a paused cluster', () => {
     expect(waits.slice(4)).toEqual(Array(3).fill(messageStepDelayMs));
   });
 
-  it('never lets a message overtake an earlier one from the same sender', () => {
+  it('lets a message overtake an earlier one from the same sender', () => {
     const harness = paused();
     harness.n2.injectMessage('n1', { type: 'say', text: 'a' });
     harness.n2.injectMessage('n1', { type: 'say', text: 'b' });
     const [first, second] = waiting(harness);
     const deliver = (message = '') => harness.n2.runtime.step(harnessRunId, { kind: 'deliver', message });
-    expect(deliver(second)).toBe('not-first');
-    expect(deliver(first)).toBeNull();
     expect(deliver(second)).toBeNull();
     expect(deliver(second)).toBe('not-pending');
-    expect(harness.n2.texts()).toEqual(['a', 'b']);
+    expect(deliver(first)).toBeNull();
+    expect(harness.n2.texts()).toEqual(['b', 'a']);
   });
 
   it('fires the chosen timer exactly once', () => {

@@ -18,8 +18,8 @@ export type ManualStep =
   | { readonly kind: 'fire'; readonly instance: InstanceName; readonly timer: string };
 
 /**
- * The reason why a step failed: the cluster is not paused, no such message or timer is waiting, or an earlier
- * message from the same sender must be handled first.
+ * The reason why a step failed: the cluster is not paused, no such message or timer is waiting, or the protocol
+ * assumes ordered links and an earlier message is waiting on the same link.
  */
 export type ManualStepError = 'not-paused' | 'not-pending' | 'not-first';
 
