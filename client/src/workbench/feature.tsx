@@ -29,6 +29,8 @@ type SlotProps = {
   roomButtons: NoProps;
   /** Extra items in the top bar's menu. */
   menuItems: NoProps;
+  /** Extra items in the protocol menu, after the built-in protocols. */
+  protocolItems: NoProps;
   /** Extra items in the top bar's menu while the lobby or the playground's setup is shown. */
   lobbyMenuItems: NoProps;
   /** The selected screen of a room: the lobby, the cluster view or the projector view. */

@@ -4,8 +4,15 @@ import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
 import { Menu } from '../../ui/Menu.js';
 import { actionText } from '../actions/action.text.js';
 import { ErasingItem } from '../actions/ErasingItem.js';
+import { Slot } from '../feature.js';
 import { type Stores, useStores } from '../stores/index.js';
-import { canActAsAnyNode, getAssignment, getCurrentGroup, requireRoom } from '../stores/room.js';
+import {
+  canActAsAnyNode,
+  getAssignment,
+  getCurrentGroup,
+  isStudyGroup,
+  requireRoom,
+} from '../stores/room.js';
 import './bar.css';
 import type { Json } from '../../api/types.js';
 import { getEligibleVoterTabs } from '../../cluster/state/membership/tabs.js';
@@ -22,8 +29,8 @@ export function ProtocolMenu() {
   if (protocol === null) return null;
   const name = getProtocolName(protocol);
   if (!canControl(cluster)) return <strong class="protocol-name clip">{name}</strong>;
-  // A group can return to the program that it was assigned.
-  const activity = getAssignment(room)?.activity;
+  // A group can return to the program that its teacher has assigned.
+  const activity = isStudyGroup(room) ? undefined : getAssignment(room)?.activity;
   const protocols = new Set([
     ...listProtocolNames(),
     ...(activity?.kind === 'protocol' ? [activity.protocol] : []),
@@ -40,6 +47,7 @@ export function ProtocolMenu() {
             description={getProtocolView(each).text.value.survives}
           />
         ))}
+        <Slot name="protocolItems" />
         <hr />
         <ActionButton action={openEditor} />
         <ActionButton action={editSituation} />
