@@ -1,6 +1,11 @@
-import { listDisabledRules } from '@quorate/protocols/core';
+import { unconfirmedReadTraceCode } from '@quorate/protocols/common/log/reads.js';
+import { listDisabledRules, type SafetyRule } from '@quorate/protocols/core';
 import { isProtocolName, type ProtocolName } from '@quorate/protocols/manifest';
-import { createDeliveryInvariants, getLeaseInvariants } from './common/invariants.js';
+import {
+  createDeliveryInvariants,
+  createFreshReadsInvariant,
+  getLeaseInvariants,
+} from './common/invariants.js';
 import type { TraceInvariant } from './core/index.js';
 import { multiPaxosTraceInvariants } from './multi-paxos/invariants.js';
 import { paxosTraceInvariants } from './paxos/invariants.js';
@@ -48,5 +53,29 @@ const atMostOnce: TraceInvariant = {
  */
 export function listTraceInvariants(protocol: string, options: unknown): readonly TraceInvariant[] {
   const invariants = isProtocolName(protocol) ? sources[protocol](options) : [];
-  return listDisabledRules(options).includes('deduplication') ? [...invariants, atMostOnce] : invariants;
+  return listDisabledRules(options).reduce(watchDisabledRule, invariants);
+}
+
+/** Adds the checks that a run needs only without `rule`. With the rule, they would cost reports or raise false alarms. */
+function watchDisabledRule(
+  invariants: readonly TraceInvariant[],
+  rule: SafetyRule,
+): readonly TraceInvariant[] {
+  switch (rule) {
+    case 'deduplication':
+      return [...invariants, atMostOnce];
+    case 'confirm-reads':
+      return [...invariants, createFreshReadsInvariant(unconfirmedReadTraceCode)];
+    // A node that saves these may still crash before the write ends, and is then free to decide otherwise.
+    case 'save-vote':
+      return invariants.map((each) => (each.kind === 'votes' ? { ...each, spansRestarts: true } : each));
+    case 'save-promises':
+      return invariants.map((each) =>
+        each.kind === 'epoch-monotonic' ? { ...each, promiseNote: 'promised' } : each,
+      );
+    case 'commit-phase':
+      return invariants.map((each) => (each.kind === 'applied' ? { ...each, isPreparedFinal: true } : each));
+    default:
+      return invariants;
+  }
 }

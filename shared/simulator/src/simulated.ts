@@ -39,7 +39,7 @@ export const simulatedProtocols: Readonly<Record<ProtocolName, SimulatedProtocol
     sampleOptions: sampleMultiPaxosOptions,
   }),
   raft: withVerification(raft, {
-    createChecker: (voters) => new RaftInvariantChecker(voters),
+    createChecker: (voters, { quorumSize }) => new RaftInvariantChecker(voters, quorumSize),
     sampleOptions: sampleRaftOptions,
     // A leader knows which entries are committed only after it has committed one of its own term (section 8).
     needsRequestToConverge: ({ leaderNoOp }) => leaderNoOp === 'on-demand',

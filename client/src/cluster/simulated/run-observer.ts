@@ -42,7 +42,7 @@ export class RunObserver {
     this.run = { id, protocol: protocol.name, options: omitLimits(protocolOptions, protocol.limits), voters };
     this.#cluster = cluster;
     this.#self = self;
-    this.#safety = new SafetyMonitor(this.run);
+    this.#safety = new SafetyMonitor({ ...this.run, hasOneClock: true });
     this.#evidence = new EvidenceLog({
       room: simulatedRoomCode,
       verify: (publicKey, bytes, signature, done) =>

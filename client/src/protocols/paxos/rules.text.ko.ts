@@ -82,6 +82,10 @@ export const paxosRules: typeof paxosRulesText.value = {
       did: `${josa(me, '이/가')} 제안 번호 ${ballot}에 약속하고, 제안 번호 ${earlier}에서 ${josa(value, '을/를')} 수락했다고 보고했습니다.`,
       because: compareWithPromise(me, ballot, promised),
     }),
+    'promise-unsaved': ({ me, ballot }) => ({
+      did: `${josa(me, '이/가')} 제안 번호 ${ballot}에 대한 약속을 저장하지 않았습니다.`,
+      because: '약속 저장이 꺼져 있습니다. 재시작하면 더 작은 번호를 수락할 수 있습니다.',
+    }),
     'promise-repeated': ({ me, ballot }) => ({
       did: `${josa(me, '이/가')} 제안 번호 ${ballot}에 대한 약속을 확인해 주었습니다.`,
       because: '이미 이 번호에 약속했고, 그 뒤로 더 큰 번호에 약속하지 않았습니다.',

@@ -85,6 +85,10 @@ export const paxosRulesText = defineText<BallotRulesText<typeof paxosRules>>('pa
       did: `${me} promised ballot ${ballot}, and reported that it accepted ${value} in ballot ${earlier}.`,
       because: compareWithPromise(me, ballot, promised),
     }),
+    'promise-unsaved': ({ me, ballot }) => ({
+      did: `${me} did not save its promise for ballot ${ballot}.`,
+      because: `Saving promises is switched off. After a restart, ${me} can accept a lower ballot.`,
+    }),
     'promise-repeated': ({ me, ballot }) => ({
       did: `${me} confirmed its promise for ballot ${ballot}.`,
       because: `${me} had already promised this ballot, and no higher one since.`,

@@ -157,6 +157,14 @@ export const pbftReasons: typeof pbftReasonsText.value = {
     did: `${josa(me, '이/가')} 순번 ${sequence}에 ${josa(digest, '을/를')} 커밋했습니다.`,
     because: `prepared 상태이고, 일치하는 COMMIT이 자신의 것을 포함해 ${count}개 모여 정족수를 채웠습니다.`,
   }),
+  'commit-skipped': ({ me, sequence, digest }) => ({
+    did: `${josa(me, '이/가')} prepared 상태가 되자마자 순번 ${sequence}에 ${josa(digest, '을/를')} 커밋했습니다.`,
+    because: '커밋 단계가 꺼져 있어서, 다른 레플리카도 prepared 상태인지 알지 못합니다.',
+  }),
+  'new-view-unchecked': ({ me, view }) => ({
+    did: `NEW-VIEW가 정족수의 VIEW-CHANGE와 맞지 않는데도 ${josa(me, '이/가')} 뷰 ${view}에 들어갔습니다.`,
+    because: 'NEW-VIEW 검증이 꺼져 있어서, 새 프라이머리의 제안을 그대로 믿습니다.',
+  }),
   'late-commit': ({ me, from }) => ({
     did: `${me}에게 ${from}의 COMMIT은 필요하지 않았습니다.`,
     because: '일치하는 표이지만, 이미 정족수를 모아 커밋했습니다.',

@@ -168,6 +168,14 @@ export const pbftReasonsText = defineText<RulesText<typeof pbftRules>['reasons']
     did: `${me} committed ${digest} at sequence number ${sequence}.`,
     because: `${me} is prepared and has a quorum: ${formatCount(count, 'matching COMMIT')}, counting its own.`,
   }),
+  'commit-skipped': ({ me, sequence, digest }) => ({
+    did: `${me} committed ${digest} at sequence number ${sequence} as soon as it was prepared.`,
+    because: `The commit phase is switched off, so ${me} does not know whether any other replica is prepared.`,
+  }),
+  'new-view-unchecked': ({ me, view }) => ({
+    did: `${me} entered view ${view}, although the NEW-VIEW does not follow from a quorum’s VIEW-CHANGEs.`,
+    because: `Checking a NEW-VIEW is switched off, so ${me} trusts the new primary’s proposals.`,
+  }),
   'late-commit': ({ me, from }) => ({
     did: `${me} did not need ${from}’s COMMIT.`,
     because: `It matches, but ${me} already has a quorum and has committed the request.`,

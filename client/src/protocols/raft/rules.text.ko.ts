@@ -46,8 +46,14 @@ export const raftRules: typeof raftRulesText.value = {
     'persist-state': {
       name: '응답하기 전에 저장',
       statement:
-        '노드는 임기, 투표, 로그를 디스크에 저장한 뒤에야 그에 근거해 메시지를 보내거나 자신을 셉니다. 시작할 때는 저장한 상태를 읽고 팔로워가 됩니다.',
-      prevents: '이 규칙이 없으면 재시작한 노드가 두 번 투표하거나 커밋된 엔트리를 잃을 수 있습니다.',
+        '노드는 임기와 로그를 디스크에 저장한 뒤에야 그에 근거해 메시지를 보내거나 자신을 셉니다. 시작할 때는 저장한 상태를 읽고 팔로워가 됩니다.',
+      prevents: '이 규칙이 없으면 재시작한 노드가 옛 리더를 따르거나 커밋된 엔트리를 잃을 수 있습니다.',
+    },
+    'save-vote': {
+      name: '투표 저장',
+      statement:
+        '노드는 투표를 디스크에 저장한 뒤에야 그 표를 보내거나 세고, 재시작한 뒤에도 그 투표를 지킵니다.',
+      prevents: '이 규칙이 없으면 재시작한 노드가 다시 투표해 한 임기에 리더가 둘 생길 수 있습니다.',
     },
     'adopt-higher-term': {
       name: '더 높은 임기 따르기',
@@ -189,6 +195,14 @@ export const raftRules: typeof raftRulesText.value = {
     },
   },
   reasons: {
+    'vote-unsaved': ({ me, term, votedFor }) => ({
+      did: `${josa(me, '이/가')} ${votedFor === me ? '자신' : votedFor}에게 한 투표를 저장하지 않았습니다.`,
+      because: `투표 저장이 꺼져 있습니다. 재시작하면 임기 ${term}에 다시 투표할 수 있습니다.`,
+    }),
+    'read-unconfirmed': ({ me, client, index }) => ({
+      did: `${josa(me, '이/가')} ${client}의 읽기에 ${index}번 엔트리 기준으로 바로 응답했습니다.`,
+      because: '읽기 전 확인이 꺼져 있어서, 아직 리더인지 확인하지 않았습니다.',
+    }),
     'higher-term': ({ me, from, term, ownTerm, was }) => ({
       did: `${josa(me, '이/가')} 임기 ${term}의 팔로워가 되었습니다.`,
       because: `${from}의 메시지는 임기가 ${term}인데, ${josa(me, '은/는')} 그보다 낮은 임기 ${ownTerm}의 ${was}였습니다.`,

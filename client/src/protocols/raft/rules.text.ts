@@ -60,8 +60,14 @@ export const raftRulesText = defineText<LogRulesText<typeof raftRules>>('raftRul
     'persist-state': {
       name: 'Save before answering',
       statement:
-        'A node saves its term, vote and log on disk before it sends or counts anything that depends on them. It starts as a follower, with what it has saved.',
-      prevents: 'After a restart, it could otherwise vote twice or lose a committed entry.',
+        'A node saves its term and log on disk before it sends or counts anything that depends on them. It starts as a follower, with what it has saved.',
+      prevents: 'After a restart, it could otherwise follow an old leader or lose a committed entry.',
+    },
+    'save-vote': {
+      name: 'Save the vote',
+      statement:
+        'A node saves its vote on disk before it sends or counts it, and keeps to it after a restart.',
+      prevents: 'After a restart, it could otherwise vote again, and give a term two leaders.',
     },
     'adopt-higher-term': {
       name: 'Adopt a higher term',
@@ -204,6 +210,14 @@ export const raftRulesText = defineText<LogRulesText<typeof raftRules>>('raftRul
     },
   },
   reasons: {
+    'vote-unsaved': ({ me, term, votedFor }) => ({
+      did: `${me} did not save its vote for ${votedFor === me ? 'itself' : votedFor}.`,
+      because: `Saving the vote is switched off. After a restart, ${me} can vote again in term ${term}.`,
+    }),
+    'read-unconfirmed': ({ me, client, index }) => ({
+      did: `${me} answered ${client}’s read at once, as of entry ${index}.`,
+      because: `Confirming reads is switched off, so ${me} did not check that it still leads.`,
+    }),
     'higher-term': ({ me, from, term, ownTerm, was }) => ({
       did: `${me} moved to term ${term} as a follower.`,
       because: `${from}’s message has term ${term}, and ${me} was a ${was} in the older term ${ownTerm}.`,

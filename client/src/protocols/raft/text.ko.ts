@@ -106,6 +106,8 @@ export const raft: typeof raftText.value = {
       `${appendKoreanParticle(me, '이/가')} ${getOwn(roles, formatEventField(d, 'was')) ?? formatEventField(d, 'was')}에서 물러났습니다: ${getReasonText(steppedDown, d)}.`,
     'note:term-raised': (me, d, name) =>
       `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}의 메시지를 받고 임기를 ${appendKoreanParticle(formatEventField(d, 'term'), '으로/로')} 올렸습니다.`,
+    'note:read-unconfirmed': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} 아직 리더인지 확인하지 않은 채 ${getNodeNameFromField(d, 'client', name)}의 읽기에 응답했습니다(${formatEventField(d, 'index')}번 엔트리 기준).`,
     'note:second-leader': (me, d, name) =>
       `임기 ${formatEventField(d, 'term')}의 리더는 ${me}인데 ${getNodeNameFromField(d, 'from', name)}도 리더라고 주장합니다.`,
     'note:log-truncated': (me, d) =>

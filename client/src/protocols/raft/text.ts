@@ -94,6 +94,8 @@ export const raftText = defineText('raft', {
       `${me} stepped down as ${getOwn(roles, formatEventField(d, 'was')) ?? formatEventField(d, 'was')}: ${getReasonText(steppedDown, d)}.`,
     'note:term-raised': (me, d, name) =>
       `${me} moved to term ${formatEventField(d, 'term')} after a message from ${getNodeNameFromField(d, 'from', name)}.`,
+    'note:read-unconfirmed': (me, d, name) =>
+      `${me} answered ${getNodeNameFromField(d, 'client', name)}’s read at entry ${formatEventField(d, 'index')}, without confirming that it still leads.`,
     'note:second-leader': (me, d, name) =>
       `${getNodeNameFromField(d, 'from', name)} claims to be the leader of term ${formatEventField(d, 'term')}, but ${me} is.`,
     'note:log-truncated': (me, d) =>

@@ -32,10 +32,13 @@ export function getLeaseInvariants({
 }: {
   readonly leaseReads: boolean;
 }): readonly TraceInvariant[] {
+  return leaseReads ? [createFreshReadsInvariant(leaseReadTraceCode)] : [];
+}
+
+/** Returns the trace invariant that checks the reads which a leader reports with this note. */
+export function createFreshReadsInvariant(note: string): TraceInvariant {
   const description = 'A read reflects every write that was committed before the read began.';
-  return leaseReads
-    ? [{ name: 'fresh-reads', description, kind: 'fresh-reads', note: leaseReadTraceCode }]
-    : [];
+  return { name: 'fresh-reads', description, kind: 'fresh-reads', note };
 }
 
 /**

@@ -7,7 +7,8 @@ import type { Invariant } from '@quorate/protocols/core';
  * - `leads`: at most one node has `role` in each epoch. A leader that learns of a second leader emits the
  *   note `rivalNote`, with `from` and `term`.
  * - `votes`: a node votes once per term. `note` has the fields `to` and `term`.
- * - `applied`: all stores have the same digest after the same index.
+ * - `applied`: all stores have the same digest after the same index, and all replicas commit the same batch at
+ *   a sequence number. With `isPreparedFinal`, a batch commits without COMMITs.
  * - `append-only`: a leader's log only grows during its epoch.
  * - `log-matching`: entries with the same index and epoch are equal, and follow entries of the same epoch.
  * - `leader-complete`: a leader has every entry that a node of an earlier epoch has reported as committed.
@@ -23,16 +24,18 @@ import type { Invariant } from '@quorate/protocols/core';
  * - `one-value`: all notes of the kind `note` that have the same value in the field `subject` agree on `by`
  *   and `digest`. If `subject` is null, they all must agree.
  *
- * The checks that concern a single node start afresh when it restarts.
+ * The checks that concern a single node start afresh when it restarts, except with `spansRestarts`, and with
+ * `promiseNote`, whose `ballot` is a promise that binds the node's later incarnations.
  */
 export type TraceInvariantCheck =
   | { readonly kind: 'leads'; readonly role: string; readonly rivalNote?: string }
-  | { readonly kind: 'epoch-monotonic'; readonly note?: string }
-  | { readonly kind: 'votes' | 'fresh-reads'; readonly note: string }
+  | { readonly kind: 'epoch-monotonic'; readonly note?: string; readonly promiseNote?: string }
+  | { readonly kind: 'votes'; readonly note: string; readonly spansRestarts?: true }
+  | { readonly kind: 'fresh-reads'; readonly note: string }
+  | { readonly kind: 'applied'; readonly isPreparedFinal?: true }
   | { readonly kind: 'one-value'; readonly note: string; readonly subject: string | null }
   | {
       readonly kind:
-        | 'applied'
         | 'append-only'
         | 'log-matching'
         | 'leader-complete'

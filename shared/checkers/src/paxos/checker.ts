@@ -50,6 +50,8 @@ type NodeHistory = {
 export class PaxosInvariantChecker implements InvariantChecker<PaxosState, PaxosMessage> {
   readonly invariants = paxosInvariants;
   private readonly acceptors: readonly NodeId[];
+  /** The number of acceptances in one ballot that choose a value. */
+  private readonly quorum: number;
   private readonly histories = new Map<NodeId, NodeHistory>();
   private readonly byzantineNodes = new Set<NodeId>();
   /** The value proposed in each ballot. */
@@ -63,6 +65,7 @@ export class PaxosInvariantChecker implements InvariantChecker<PaxosState, Paxos
 
   constructor(voters: readonly NodeId[], options: PaxosOptions) {
     this.acceptors = assignRoles(voters, options).acceptors;
+    this.quorum = options.phase2QuorumSize || majority(this.acceptors.length);
   }
 
   assumeHistory(node: NodeId, { values }: DiskContents): void {
@@ -210,7 +213,7 @@ export class PaxosInvariantChecker implements InvariantChecker<PaxosState, Paxos
    */
   private checkChosen(node: NodeId, ballot: Epoch, value: string): Violation | null {
     const votes = this.acceptors.filter((each) => this.historyOf(each).votes.get(ballot) === value);
-    if (votes.length < majority(this.acceptors.length)) return null;
+    if (votes.length < this.quorum) return null;
     this.chosen.add(value);
     if (this.chosen.size > 1)
       return violationOf(
@@ -245,7 +248,7 @@ export class PaxosInvariantChecker implements InvariantChecker<PaxosState, Paxos
         const { votes, promised } = this.historyOf(each);
         return votes.has(lower) || promised <= lower;
       });
-      if (possible.length < majority(this.acceptors.length)) continue;
+      if (possible.length < this.quorum) continue;
       const who = possible.join(' ');
       return violationOf(
         'safe-proposal',
@@ -284,7 +287,7 @@ export class PaxosInvariantChecker implements InvariantChecker<PaxosState, Paxos
       for (const [ballot, vote] of this.historyOf(each).votes)
         if (vote === value) votes.set(ballot, (votes.get(ballot) ?? 0) + 1);
     }
-    return Math.max(0, ...votes.values()) + byzantineCount >= majority(this.acceptors.length);
+    return Math.max(0, ...votes.values()) + byzantineCount >= this.quorum;
   }
 
   private historyOf(node: NodeId): NodeHistory {

@@ -62,7 +62,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
   private readonly byzantineNodes = new Set<NodeId>();
 
   constructor(voters: readonly NodeId[], options: PbftOptions) {
-    this.group = { replicas: voters, quorum: byzantineQuorumSize(voters.length) };
+    this.group = { replicas: voters, quorum: options.quorumSize || byzantineQuorumSize(voters.length) };
     this.options = options;
   }
 

@@ -70,13 +70,16 @@ export class RaftInvariantChecker extends LogChecker<RaftState, RaftMessage, Raf
   /** The durable votes of the most recent terms, by term and voter. */
   private readonly votes = new Map<Epoch, Map<NodeId, NodeId>>();
 
-  constructor(voters: readonly NodeId[]) {
+  private readonly quorumSize: number;
+
+  constructor(voters: readonly NodeId[], quorumSize = 0) {
     super(voters, {
       invariants: raftInvariants,
       agreement: 'state-machine-safety',
       comparesEpochs: true,
       hasSpareNodes: true,
     });
+    this.quorumSize = quorumSize;
   }
 
   assumeHistory(_node: NodeId, { log }: DiskContents): void {
@@ -173,6 +176,7 @@ export class RaftInvariantChecker extends LogChecker<RaftState, RaftMessage, Raf
       !hasQuorum(
         getLatestTrackedConfiguration(history.seen).configuration,
         (voter) => votes?.get(voter) === node,
+        this.quorumSize,
       )
     ) {
       const voters = [...(votes ?? [])].filter(([, votedFor]) => votedFor === node).map(([voter]) => voter);
@@ -290,7 +294,7 @@ export class RaftInvariantChecker extends LogChecker<RaftState, RaftMessage, Raf
     };
     // Use the configuration from before this step, because the commit itself may have triggered a new one.
     const { configuration } = entered[0]?.before ?? getLatestTrackedConfiguration(history.seen);
-    if (!hasQuorum(configuration, holds)) {
+    if (!hasQuorum(configuration, holds, this.quorumSize)) {
       const holders = [...this.nodes.keys()].filter(holds).join(', ');
       return ['commit-needs-quorum', `${node} commits ${commitIndex}, which is durable only on (${holders})`];
     }

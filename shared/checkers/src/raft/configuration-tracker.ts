@@ -121,10 +121,16 @@ function installed(tracker: ConfigurationTracker): void {
 
 /**
  * Returns whether the nodes that satisfy `holds` form a quorum. It deliberately duplicates `isQuorum`, so
- * that the invariant checker can find bugs in that function.
+ * that the invariant checker can find bugs in that function. `size` is the option `quorumSize`.
  */
-export function hasQuorum({ voters, incoming }: Configuration, holds: (node: NodeId) => boolean): boolean {
-  return [voters, incoming ?? voters].every((side) => side.filter(holds).length >= majority(side.length));
+export function hasQuorum(
+  { voters, incoming }: Configuration,
+  holds: (node: NodeId) => boolean,
+  size: number,
+): boolean {
+  return [voters, incoming ?? voters].every(
+    (side) => side.filter(holds).length >= (size || majority(side.length)),
+  );
 }
 
 /** Returns whether `next` may follow `before`. Voters may change only through a joint configuration. */

@@ -23,7 +23,7 @@ type AppliedReport = {
 type Read = AppliedReport & { readonly client: NodeId };
 
 /**
- * Detects stale reads by a leader that relies on its lease. A read is stale if it misses a log entry that
+ * Detects stale reads by a leader that does not ask a quorum. A read is stale if it misses a log entry that
  * another node had already applied.
  */
 export class StaleReadDetector {
@@ -42,6 +42,11 @@ export class StaleReadDetector {
   readonly #stale: { readonly read: Read; readonly decided: AppliedReport }[] = [];
   #count = 0;
   #checked = 0;
+  readonly #marginMs: number;
+
+  constructor(hasOneClock: boolean) {
+    this.#marginMs = hasOneClock ? Number.MIN_VALUE : marginMs;
+  }
 
   /**
    * Processes a trace event about a read or an applied log entry. `receivedMs` is its arrival time on this
@@ -65,7 +70,7 @@ export class StaleReadDetector {
 
   #isStale(read: Read): boolean {
     const decided = this.#decided.find(({ index }) => index > read.index);
-    if (decided === undefined || read.atMs - decided.atMs < marginMs) return false;
+    if (decided === undefined || read.atMs - decided.atMs < this.#marginMs) return false;
     this.#count += 1;
     if (this.#stale.length < maxStaleReads) this.#stale.push({ read, decided });
     return true;

@@ -33,10 +33,14 @@ type TrackedInvariant = { readonly invariant: TraceInvariant; readonly claims: C
 export class TraceInvariantChecker {
   readonly #invariants: readonly TrackedInvariant[];
   readonly #tracks = new NodeProgressTracker();
-  readonly #reads = new StaleReadDetector();
+  readonly #reads: StaleReadDetector;
+  /** The highest promise that each node has reported, if an invariant has a `promiseNote`. */
+  readonly #promises = new Map<NodeId, { readonly ballot: number; readonly event: TraceEventRef }>();
   readonly #logs = new LogComparer();
 
-  constructor(invariants: readonly TraceInvariant[]) {
+  /** `hasOneClock` is true in a simulation, whose nodes' times can be compared exactly. */
+  constructor(invariants: readonly TraceInvariant[], hasOneClock = false) {
+    this.#reads = new StaleReadDetector(hasOneClock);
     this.#invariants = invariants.map((invariant) => ({ invariant, claims: new ConflictingReportStore() }));
   }
 
@@ -63,6 +67,7 @@ export class TraceInvariantChecker {
     track.report = event.report;
     if (event.instance !== serverInstanceName) return;
     for (const tracked of this.#invariants) {
+      this.#checkEarlierPromise(tracked, event);
       if (tracked.invariant.kind !== 'fresh-reads') checkEvent(tracked, event, track);
       else if (receivedMs !== null) this.#reads.add(tracked.invariant, event, receivedMs);
     }
@@ -78,13 +83,29 @@ export class TraceInvariantChecker {
     if (slots === undefined) return;
     const claim = { nodes: [event.node], event: refOf(event) };
     for (const { invariant, claims } of this.#invariants)
-      for (const { epoch, sequence, digest, prepares, commits } of slots.shown) {
+      for (const { epoch, sequence, digest, phase, prepares, commits } of slots.shown) {
         if (invariant.kind === 'prepared' && prepares >= slots.quorum)
           claims.add(`${epoch} ${sequence}`, digest, claim);
+        if (invariant.kind !== 'applied') continue;
         // Stores report a digest only after a whole batch, so conflicting batches of different lengths leave no index to compare.
-        if (invariant.kind === 'applied' && commits >= slots.quorum)
-          claims.add(`sequence ${sequence}`, digest, claim);
+        const isFinal = invariant.isPreparedFinal && (phase === 'committed' || phase === 'executed');
+        if ((isFinal ? prepares : commits) >= slots.quorum) claims.add(`sequence ${sequence}`, digest, claim);
       }
+  }
+
+  /** Compares an acceptance with the promise that its node made before a restart. */
+  #checkEarlierPromise({ invariant, claims }: TrackedInvariant, event: TraceEvent): void {
+    if (invariant.kind !== 'epoch-monotonic' || invariant.promiseNote === undefined || event.type !== 'note')
+      return;
+    const { node, incarnation, seq, code, data } = event;
+    const [ballot, promise] = [Number(data['ballot']), this.#promises.get(node)];
+    if (code === invariant.promiseNote && ballot > (promise?.ballot ?? 0))
+      this.#promises.set(node, { ballot, event: refOf(event) });
+    if (code !== invariant.note || promise === undefined) return;
+    if (!(promise.event.incarnation < incarnation && ballot < promise.ballot)) return;
+    const subject = `${node} ${incarnation} ${seq}`;
+    claims.add(subject, `${promise.ballot}`, { nodes: [node], event: promise.event });
+    claims.add(subject, `${ballot} `, { nodes: [node], event: refOf(event) });
   }
 
   /** Compares the log in a server's state with the logs reported before. */
@@ -150,7 +171,10 @@ function checkEvent(
       return;
     case 'votes':
       if (event.type !== 'note' || event.code !== invariant.note) return;
-      return addClaim(`${incarnationKey} ${event.data['term']}`, `${event.data['to']}`);
+      return addClaim(
+        `${invariant.spansRestarts ? event.node : incarnationKey} ${event.data['term']}`,
+        `${event.data['to']}`,
+      );
     case 'one-value':
       if (event.type !== 'note' || event.code !== invariant.note) return;
       return addClaim(

@@ -147,7 +147,7 @@ export type RequestError =
   | 'stopped'
   | 'too-large'
   | 'bad-command'
-  /** The protocol does not support reconfiguration or leadership transfer. */
+  /** The protocol does not support reconfiguration or leadership transfer, or a quorum size fixes the voters. */
   | 'unsupported'
   /** Another reconfiguration or leadership transfer is in progress. */
   | 'change-in-progress'

@@ -13,7 +13,7 @@ import {
   explainQueuedReads,
   lastIndex,
   reportReadConfirmations,
-  serveReadsUnderLease,
+  serveReadsLocally,
   startReadRound,
 } from '../common/log/index.js';
 import { type Index, majority, type NodeId } from '../core/index.js';
@@ -276,7 +276,7 @@ function takeReads(
   const { state, now } = step;
   const isReady = hasRecoveredSlots(step, role);
   if (isReady && canReadByLease(state, role.lease, now)) {
-    serveReadsUnderLease(step, role, reads, lastIndex(state.log));
+    serveReadsLocally(step, role, reads, lastIndex(state.log));
     return { code: 'lease-held', client, leftMs: Math.ceil(role.lease.until - now) };
   }
   role.waiting.push(...reads);

@@ -2,7 +2,7 @@ import { checkBallot } from '../common/log/index.js';
 import { addTraceNote, isRuleDisabled, type NodeId } from '../core/index.js';
 import type { Accept, Prepare } from './messages.js';
 import type { PaxosReason } from './rules.js';
-import { type PaxosStepContext, persistValue, sendMessage } from './step.js';
+import { explain, type PaxosStepContext, persistValue, sendMessage } from './step.js';
 import { previewValue, summarizeValue } from './value.js';
 
 export const acceptorStorageKey = 'acceptor';
@@ -20,7 +20,8 @@ export function onPrepare(step: PaxosStepContext, from: NodeId, { ballot }: Prep
   // A repeated Prepare gets the same promise again, without another disk write.
   if (ballot > promised) {
     acceptor.promised = ballot;
-    persistAcceptor(step);
+    if (isRuleDisabled(step.state, 'save-promises')) explain(step, { code: 'promise-unsaved', ballot });
+    else persistAcceptor(step);
     addTraceNote(step, 'promised', { to: from, ballot });
   }
   sendMessage(step, from, { type: 'promise', ballot, accepted }, step.state.acceptorWrite);

@@ -1,15 +1,9 @@
-import {
-  addTraceNote,
-  type DeliveredBroadcast,
-  majority,
-  type NodeId,
-  nextInt,
-  pickRandom,
-} from '../core/index.js';
+import { addTraceNote, type DeliveredBroadcast, type NodeId, nextInt, pickRandom } from '../core/index.js';
 import { sendAccepted } from './acceptor.js';
 import type { Accepted, ChosenValueMessage, PaxosValue, Proposal } from './messages.js';
 import { endBallot, startBallot } from './proposer.js';
 import { replyToPendingRequests } from './requests.js';
+import { getPhaseQuorumSize } from './roles.js';
 import type { PaxosReason } from './rules.js';
 import { explain, type PaxosStepContext, persistValue, sendMessage } from './step.js';
 import { previewValue, summarizeValue } from './value.js';
@@ -24,11 +18,11 @@ export const chosenValuePollTimerName = 'ask';
 const idleAskFactor = 10;
 
 /**
- * Records an acceptance, and learns the value once a majority of the acceptors has accepted it in the same
+ * Records an acceptance, and learns the value once a quorum of the acceptors has accepted it in the same
  * ballot.
  */
 export function onAccepted(step: PaxosStepContext, from: NodeId, { ballot, value }: Accepted): PaxosReason {
-  const { learner, acceptors } = step.state;
+  const { learner, acceptors, options } = step.state;
   if (!acceptors.includes(from)) return { code: 'not-permitted' };
   const known = learner.accepted[from]?.ballot ?? 0;
   if (ballot <= known) return { code: 'old-acceptance', ballot, known };
@@ -39,7 +33,7 @@ export function onAccepted(step: PaxosStepContext, from: NodeId, { ballot, value
   const holders = Object.entries(learner.accepted)
     .filter(([, other]) => other.ballot === ballot && computeValueId(other.value) === computeValueId(value))
     .map(([node]) => node);
-  const needed = majority(acceptors.length);
+  const needed = getPhaseQuorumSize(2, acceptors.length, options);
   const tally = { ballot, value: previewValue(value), votes: holders.length, needed };
   if (holders.length < needed) return { code: 'too-few-votes', ...tally };
   learn(step, { ballot, value }, { holders: holders.join(' ') });

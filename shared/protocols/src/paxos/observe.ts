@@ -1,11 +1,6 @@
-import {
-  emptyLogObservation,
-  type LeadershipStatus,
-  majority,
-  type NodeId,
-  type Observation,
-} from '../core/index.js';
+import { emptyLogObservation, type LeadershipStatus, type NodeId, type Observation } from '../core/index.js';
 import type { Proposal } from './messages.js';
+import { getPhaseQuorumSize } from './roles.js';
 import type { PaxosState } from './state.js';
 import { summarizeValue } from './value.js';
 
@@ -27,7 +22,7 @@ export function getLeadershipStatus(state: PaxosState): LeadershipStatus {
  * with one entry. That entry counts as committed once the node has learned the value.
  */
 export function summarizePaxosState(state: PaxosState): Observation {
-  const { acceptor, proposer, learner, acceptors } = state;
+  const { acceptor, proposer, learner, acceptors, options } = state;
   const { ballot } = proposer;
   const shown = learner.chosen ?? acceptor.accepted;
   const length = shown === null ? 0 : 1;
@@ -40,7 +35,10 @@ export function summarizePaxosState(state: PaxosState): Observation {
     appliedIndex: commitIndex,
     logEpochs: shown === null ? [] : [[1, (acceptor.accepted ?? shown).ballot]],
     ...(ballot.phase === 'preparing'
-      ? { votes: yesVotes(Object.keys(ballot.promises)), votesNeeded: majority(acceptors.length) }
+      ? {
+          votes: yesVotes(Object.keys(ballot.promises)),
+          votesNeeded: getPhaseQuorumSize(1, acceptors.length, options),
+        }
       : {}),
     ...(ballot.phase === 'accepting' ? { votes: yesVotes(acceptedAt(state, ballot.ballot)) } : {}),
     detail: {
@@ -50,7 +48,8 @@ export function summarizePaxosState(state: PaxosState): Observation {
         : {}),
       ...proposalDetail('accepted', acceptor.accepted),
       ...proposalDetail('chosen', learner.chosen),
-      quorum: majority(acceptors.length),
+      // The quorum that the node waits for: of promises in phase 1, and otherwise of acceptances.
+      quorum: getPhaseQuorumSize(ballot.phase === 'preparing' ? 1 : 2, acceptors.length, options),
       ...(proposer.value === null ? {} : { wanted: summarizeValue(proposer.value).value }),
     },
   };

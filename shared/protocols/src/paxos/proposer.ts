@@ -3,12 +3,12 @@ import {
   addTraceNote,
   assert,
   isRuleDisabled,
-  majority,
   mayAdoptPeerCounter,
   type NodeId,
   nextInt,
 } from '../core/index.js';
 import type { BallotRefusedMessage, PaxosMessage, PaxosValue, PromiseMessage, Proposal } from './messages.js';
+import { getPhaseQuorumSize } from './roles.js';
 import type { PaxosReason } from './rules.js';
 import { explain, type PaxosStepContext, persistValue, sendMessage } from './step.js';
 import { previewValue, summarizeValue } from './value.js';
@@ -72,13 +72,13 @@ function requestTo({ state }: PaxosStepContext, acceptor: NodeId): PaxosMessage 
   return learner.accepted[acceptor]?.ballot === number ? null : { type: 'accept', ballot: number, value };
 }
 
-/** Records a promise, and starts phase 2a once a majority has promised. */
+/** Records a promise, and starts phase 2a once a quorum has promised. */
 export function onPromise(
   step: PaxosStepContext,
   from: NodeId,
   { ballot, accepted }: PromiseMessage,
 ): PaxosReason {
-  const { proposer, acceptors } = step.state;
+  const { proposer, acceptors, options } = step.state;
   const current = proposer.ballot;
   if (!acceptors.includes(from)) return { code: 'not-permitted' };
   if (current.phase !== 'preparing' || current.ballot !== ballot) {
@@ -87,7 +87,11 @@ export function onPromise(
   }
   current.promises[from] = accepted;
   const promises = Object.values(current.promises);
-  const tally = { ballot, promises: promises.length, needed: majority(acceptors.length) };
+  const tally = {
+    ballot,
+    promises: promises.length,
+    needed: getPhaseQuorumSize(1, acceptors.length, options),
+  };
   if (tally.promises < tally.needed) return { code: 'too-few-promises', ...tally };
   explain(step, { code: 'majority-promised', ...tally });
   return startPhase2(step, ballot, highestProposal(promises));

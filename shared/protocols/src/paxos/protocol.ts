@@ -27,7 +27,7 @@ export const paxos: Protocol<PaxosState, never, PaxosMessage, PaxosOptions> = {
   criticalTimeoutMs: ({ retryMs }) => retryMs,
   invariants: {
     ...paxosManifest.invariants,
-    evidenceNotes: ['accepted', 'chosen'],
+    evidenceNotes: ['promised', 'accepted', 'chosen'],
   },
 };
 

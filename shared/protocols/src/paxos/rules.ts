@@ -98,7 +98,10 @@ export const paxosRules = {
     events: ['note:pre-empted', 'note:ballot-begun'],
   },
 
-  'save-promises': ballotRules['save-promises'],
+  'save-promises': {
+    ...ballotRules['save-promises'],
+    reasons: { 'promise-unsaved': { outcome: 'acted', values: { ballot: 'number' } } },
+  },
   'save-accepted': ballotRules['save-accepted'],
   'unique-ballots': ballotRules['unique-ballots'],
 

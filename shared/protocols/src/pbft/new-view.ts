@@ -1,4 +1,4 @@
-import { addTraceNote, type Epoch, type NodeId } from '../core/index.js';
+import { addTraceNote, type Epoch, isRuleDisabled, type NodeId } from '../core/index.js';
 import { markCheckpointStable } from './checkpoints.js';
 import { computeBatchDigest, computeViewChangeDigest, nullRequestDigest, shortenDigest } from './digests.js';
 import type {
@@ -179,6 +179,10 @@ export function onNewView(step: PbftStepContext, from: NodeId, newView: SignedNe
     return { code: 'new-view-incomplete', view, signer: viewChanges.missing };
   }
   const fault = findNewViewFault(state.group, newView, viewChanges);
+  if (fault !== null && isRuleDisabled(state, 'check-new-view') && isWellFormed(newView)) {
+    enterView(step, { newView, viewChanges });
+    return { code: 'new-view-unchecked', view };
+  }
   if (fault !== null) {
     addTraceNote(step, 'new-view-refused', { view, from: signer });
     return fault;
@@ -237,6 +241,16 @@ function findNewViewFault(
     digest: shortenDigest(extra.digest),
     expected: null,
   };
+}
+
+/** Returns whether a NEW-VIEW holds only its signer's pre-prepares for its view, in ascending order. */
+function isWellFormed({ signer, body: { view, prePrepares } }: SignedNewView): boolean {
+  return prePrepares.every(
+    (each, i) =>
+      each.signer === signer &&
+      each.body.view === view &&
+      each.body.sequence > (prePrepares[i - 1]?.body.sequence ?? 0),
+  );
 }
 
 /** Enters a new view. The NEW-VIEW's pre-prepares replace the uncommitted proposals of earlier views. */

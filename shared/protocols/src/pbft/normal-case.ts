@@ -1,4 +1,4 @@
-import { addTraceNote, type Epoch, type NodeId } from '../core/index.js';
+import { addTraceNote, type Epoch, isRuleDisabled, type NodeId } from '../core/index.js';
 import { computeBatchDigest, nullRequestDigest, shortenDigest } from './digests.js';
 import { fillLearnedSlots, keepUnacceptedBatch, learnFromCommits } from './extensions/catch-up.js';
 import type {
@@ -300,7 +300,8 @@ export function markPreparedIfQuorum(step: PbftStepContext, slot: SequenceSlot):
   const { view, sequence, digest } = accepted.body;
   const write = persistValue(step, getSlotStorageKey(state, 'prepared', sequence), certificate);
   addPendingVote(step, { write, sequence, view, what: 'prepared' });
-  broadcast(step, { type: 'commit', view, sequence, digest }, write);
+  if (!isRuleDisabled(state, 'commit-phase'))
+    broadcast(step, { type: 'commit', view, sequence, digest }, write);
   return { code: 'prepared', sequence, digest: shortenDigest(digest), count: 1 + prepares.length };
 }
 

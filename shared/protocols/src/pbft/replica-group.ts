@@ -5,13 +5,18 @@ export type ReplicaGroup = {
   readonly replicas: readonly NodeId[];
   /** The paper's f: the maximum number of Byzantine replicas tolerated. */
   readonly maxFaulty: number;
-  /** Quorum size: 2f + 1 of 3f + 1 replicas. Any two quorums share at least one correct replica. */
+  /** Quorum size. By default it is 2f + 1 of 3f + 1 replicas, so that any two quorums share at least one correct replica. */
   readonly quorum: number;
 };
 
-export function createReplicaGroup(replicas: readonly NodeId[]): ReplicaGroup {
+/** `quorumSize` is the option of that name. It leaves f, and so every count of f + 1, as it is. */
+export function createReplicaGroup(replicas: readonly NodeId[], quorumSize = 0): ReplicaGroup {
   const { length } = replicas;
-  return { replicas, maxFaulty: byzantineFaultsTolerated(length), quorum: byzantineQuorumSize(length) };
+  return {
+    replicas,
+    maxFaulty: byzantineFaultsTolerated(length),
+    quorum: quorumSize || byzantineQuorumSize(length),
+  };
 }
 
 /** Returns the primary of a view, which is replica `view mod n` (section 4). */

@@ -120,6 +120,7 @@ export const pbftRules = {
       'not-prepared': { outcome: 'held', values: {} },
       'few-commits': { outcome: 'held', values: tally },
       committed: { outcome: 'accepted', values: { ...proposal, count: 'number' } },
+      'commit-skipped': { outcome: 'acted', values: proposal },
       'late-commit': { outcome: 'ignored', values: {} },
     },
     events: ['slot:executed'],
@@ -207,6 +208,7 @@ export const pbftRules = {
     source: ['pbft', '4.4'],
     reasons: {
       'new-view-accepted': { outcome: 'accepted', values: newView },
+      'new-view-unchecked': { outcome: 'accepted', values: { view: 'number' } },
       'new-view-incomplete': { outcome: 'ignored', values: { view: 'number', signer: 'node' } },
       'new-view-unproven': { outcome: 'rejected', values: { view: 'number', ...tally } },
       // `digest` is null if the proposal is missing or malformed, and `expected` is null if it is one too many.

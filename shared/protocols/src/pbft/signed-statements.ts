@@ -41,7 +41,7 @@ function viewChangeParts(viewChange: SignedViewChange): readonly Signed<unknown>
  */
 export function computeMaxSignaturesPerMessage(
   voters: number,
-  { window }: { readonly window: number },
+  { window, quorumSize }: { readonly window: number; readonly quorumSize?: number },
 ): number {
-  return 1 + Math.max(byzantineQuorumSize(voters) * (window + 1), maxBatchRequests);
+  return 1 + Math.max((quorumSize || byzantineQuorumSize(voters)) * (window + 1), maxBatchRequests);
 }

@@ -1,4 +1,4 @@
-import type { NodeId } from '../core/index.js';
+import { isRuleDisabled, type NodeId } from '../core/index.js';
 import { nullRequestDigest } from './digests.js';
 import {
   type Batch,
@@ -111,7 +111,7 @@ export function isCommitted(state: PbftState, slot: SequenceSlot): boolean {
   return (
     isPrepared(state, slot) &&
     slot.isPreparedDurable &&
-    getMatchingCommits(state, slot).length >= state.group.quorum
+    (getMatchingCommits(state, slot).length >= state.group.quorum || isRuleDisabled(state, 'commit-phase'))
   );
 }
 

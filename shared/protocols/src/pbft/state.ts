@@ -250,7 +250,7 @@ export function createState(init: ProcessInit<PbftOptions>): PbftState {
     self: init.self,
     rejectedJumps: 0,
     options: init.options,
-    group: createReplicaGroup(init.voters),
+    group: createReplicaGroup(init.voters, init.options.quorumSize),
     view: 0,
     isActive: true,
     newViewRecord: null,

@@ -1,5 +1,6 @@
 /* Compares PREPAREs and COMMITs with the accepted PRE-PREPARE, and says how they count. Nothing here changes a slot. */
 
+import { isRuleDisabled } from '../core/index.js';
 import { shortenDigest } from './digests.js';
 import type { ProposalBody, SignedPrePrepare } from './messages.js';
 import type { PbftReason } from './rules.js';
@@ -59,6 +60,8 @@ export function describeMissingCommits(state: PbftState, slot: SequenceSlot): Pb
 export function describeIfCommitted(state: PbftState, slot: SequenceSlot): PbftReason | null {
   if (slot.prepared === null || !isCommitted(state, slot)) return null;
   const { sequence, digest } = slot.prepared.prePrepare.body;
+  if (isRuleDisabled(state, 'commit-phase'))
+    return { code: 'commit-skipped', sequence, digest: shortenDigest(digest) };
   return {
     code: 'committed',
     sequence,

@@ -3,7 +3,8 @@ import { kthLargest, majority, type NodeId } from '../core/index.js';
 
 /**
  * A Raft cluster configuration. A quorum is a majority of `voters` and, in a joint configuration (C_old,new
- * in section 6), also a majority of `incoming`. All quorum calculations are in this file.
+ * in section 6), also a majority of `incoming`. The option `quorumSize` replaces the majority, and rules out joint
+ * configurations. All quorum calculations are in this file.
  */
 export type Configuration = {
   /** The voting members. During a membership change (joint consensus), these are the old voters. */
@@ -43,21 +44,34 @@ export function getReplicationTargets(configuration: Configuration, self: NodeId
   return [...getAllVoters(configuration), ...configuration.learners].filter((node) => node !== self);
 }
 
+/** The part of a server's state that defines its quorums. */
+type Electorate = {
+  readonly configuration: Configuration;
+  readonly options: { readonly quorumSize: number };
+};
+
 /** Returns whether the nodes that satisfy `predicate` form a quorum. */
-export function isQuorum({ voters, incoming }: Configuration, predicate: (node: NodeId) => boolean): boolean {
+export function isQuorum(
+  { configuration, options }: Electorate,
+  predicate: (node: NodeId) => boolean,
+): boolean {
+  const { voters, incoming } = configuration;
+  if (options.quorumSize > 0) return voters.filter(predicate).length >= options.quorumSize;
   return isMajority(voters, predicate) && (incoming === null || isMajority(incoming, predicate));
 }
 
 /** Returns the number of voters in a quorum, or null for a joint configuration, which needs two majorities. */
-export function getQuorumSize({ voters, incoming }: Configuration): number | null {
-  return incoming === null ? majority(voters.length) : null;
+export function getQuorumSize({ configuration, options }: Electorate): number | null {
+  return configuration.incoming === null ? options.quorumSize || majority(configuration.voters.length) : null;
 }
 
 /** Returns the largest value, such as a match index, that a quorum of nodes has reached. */
 export function computeQuorumValue(
-  { voters, incoming }: Configuration,
+  { configuration, options }: Electorate,
   value: (node: NodeId) => number,
 ): number {
+  const { voters, incoming } = configuration;
+  if (options.quorumSize > 0) return kthLargest(voters.map(value), options.quorumSize);
   const reached = majorityValue(voters, value);
   return incoming === null ? reached : Math.min(reached, majorityValue(incoming, value));
 }

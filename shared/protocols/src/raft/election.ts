@@ -127,7 +127,7 @@ export function onHigherTerm(step: RaftStepContext, from: NodeId, term: Epoch): 
     role.name === 'leader' &&
     configuration.learners.includes(from) &&
     role.transfer === null &&
-    isQuorum(configuration, (node) => isRecentlyActive(step, role, node));
+    isQuorum(step.state, (node) => isRecentlyActive(step, role, node));
   const adopted = adoptTerm(step, term, from);
   if (!shouldCampaign) return adopted;
   addTraceNote(step, 'learner-ahead', { from, term });
@@ -151,15 +151,16 @@ export function onOwnVotePersisted(
 }
 
 function countVotes(
-  { currentTerm: term, configuration }: RaftState,
+  state: RaftState,
   votes: VoteResponses,
 ): { readonly term: Epoch; readonly votes: number; readonly needed: number | null } {
+  const { currentTerm: term, configuration } = state;
   const granted = Object.keys(votes).filter((node) => votes[node] === 'yes' && isVoter(configuration, node));
-  return { term, votes: granted.length, needed: getQuorumSize(configuration) };
+  return { term, votes: granted.length, needed: getQuorumSize(state) };
 }
 
 function hasVoteQuorum(step: RaftStepContext, votes: VoteResponses): boolean {
-  return isQuorum(step.state.configuration, (node) => votes[node] === 'yes');
+  return isQuorum(step.state, (node) => votes[node] === 'yes');
 }
 
 /** Handles a PreVote request of any term. It does not change this node's term or vote. */

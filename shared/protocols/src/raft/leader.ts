@@ -87,8 +87,8 @@ export function becomeLeader(step: RaftStepContext): void {
  * transfer or reconfiguration in progress.
  */
 export function onHeartbeatTimeout(step: RaftStepContext, leader: LeaderRole): void {
-  const { configuration, options } = step.state;
-  if (options.checkQuorum && !isQuorum(configuration, (node) => isRecentlyActive(step, leader, node))) {
+  const { options } = step.state;
+  if (options.checkQuorum && !isQuorum(step.state, (node) => isRecentlyActive(step, leader, node))) {
     return stepDown(step, 'no-quorum');
   }
   // A user who fires the timer early expects a heartbeat to every follower. The margin covers rounding.
@@ -195,7 +195,7 @@ function onAcknowledgement(
   const index = getReplicatedIndex(progress);
   if (index <= state.commitIndex) return { code: 'nothing-new' };
   const copies = listHolders(step, leader, index).length;
-  return { code: 'too-few-copies', index, copies, needed: getQuorumSize(state.configuration) };
+  return { code: 'too-few-copies', index, copies, needed: getQuorumSize(state) };
 }
 
 function onRejection(
@@ -280,8 +280,8 @@ export function onOwnLogWritePersisted(step: RaftStepContext, leader: LeaderRole
  */
 function advanceCommit(step: RaftStepContext, leader: LeaderRole): RaftReason | null {
   const { state } = step;
-  const { log, configuration, currentTerm: term } = state;
-  const index = computeQuorumValue(configuration, (node) => getMatchIndex(step, leader, node));
+  const { log, currentTerm: term } = state;
+  const index = computeQuorumValue(state, (node) => getMatchIndex(step, leader, node));
   if (index <= state.commitIndex) return null;
   const entryTerm = logs.requireTermAtIndex(log, index);
   if (entryTerm !== term && !isRuleDisabled(state, 'commit-current-term-only'))
@@ -299,7 +299,7 @@ function advanceCommit(step: RaftStepContext, leader: LeaderRole): RaftReason | 
   startReadIndexRound(step, leader);
   advanceReconfiguration(step, leader);
   if (entryTerm !== term) return { code: 'older-term-committed', index, entryTerm, term };
-  return { code: 'committed', index, copies: holders.length, needed: getQuorumSize(configuration) };
+  return { code: 'committed', index, copies: holders.length, needed: getQuorumSize(state) };
 }
 
 function getMatchIndex({ state }: RaftStepContext, leader: LeaderRole, node: NodeId): Index {

@@ -5,6 +5,7 @@ import {
   leaderBasedClientProcess,
   permittedClientMessageSenders,
 } from '../common/client/index.js';
+import { unconfirmedReadTraceCode } from '../common/log/index.js';
 import type { MessageDisplayInfo, PermittedSenderTable, Protocol, WrittenEntry } from '../core/index.js';
 import type { LogEntry } from './log.js';
 import { raftManifest } from './manifest.js';
@@ -58,6 +59,7 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
   },
   criticalTimeoutMs: ({ electionTimeoutMinMs }) => electionTimeoutMinMs,
   faultModel: {
+    ...raftManifest.faultModel,
     // Without PreVote, a node that can send but not receive deposes every leader. Without checkQuorum, a
     // leader that cannot receive never steps down (dissertation 6.2, 9.6).
     links: ({ electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote, checkQuorum }) => ({
@@ -70,8 +72,8 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
   },
   invariants: {
     ...raftManifest.invariants,
-    // These notes are evidence of double votes and of a second leader.
-    evidenceNotes: ['vote-granted', 'second-leader'],
+    // These notes are evidence of double votes, of a second leader and of stale reads.
+    evidenceNotes: ['vote-granted', 'second-leader', unconfirmedReadTraceCode],
   },
 };
 

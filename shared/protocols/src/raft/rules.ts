@@ -19,6 +19,11 @@ export const raftRules = {
     reasons: {},
     events: ['started', 'restarted'],
   },
+  'save-vote': {
+    group: 'always',
+    source: ['raft', '5.2'],
+    reasons: { 'vote-unsaved': { outcome: 'acted', values: { term: 'number', votedFor: 'node' } } },
+  },
   'adopt-higher-term': {
     group: 'always',
     source: ['raft', '5.1'],
@@ -261,6 +266,14 @@ export const raftRules = {
   },
 
   ...clientRules,
+  'confirm-reads': {
+    ...clientRules['confirm-reads'],
+    reasons: {
+      ...clientRules['confirm-reads'].reasons,
+      'read-unconfirmed': { outcome: 'accepted', values: { client: 'node', index: 'number' } },
+    },
+    events: [...clientRules['confirm-reads'].events, 'note:read-unconfirmed'],
+  },
   'forget-after-sleep': {
     group: 'safeguards',
     source: null,

@@ -11,6 +11,7 @@ import {
   type DiskWritingStepContext,
   hasDisabledRules,
   type Index,
+  isRuleDisabled,
   type NodeId,
   nextInt,
   type WriteId,
@@ -59,6 +60,10 @@ export const hardStateKey = 'hardState';
 /** Persists the term and vote (Figure 2: "updated on stable storage before responding to RPCs"). */
 export function persistHardState(step: RaftStepContext): WriteId {
   const { currentTerm, votedFor } = step.state;
+  if (votedFor !== null && isRuleDisabled(step.state, 'save-vote')) {
+    explain(step, { code: 'vote-unsaved', term: currentTerm, votedFor });
+    return writeHardState(step, hardStateKey, { currentTerm, votedFor: null });
+  }
   return writeHardState(step, hardStateKey, { currentTerm, votedFor });
 }
 

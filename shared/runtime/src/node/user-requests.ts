@@ -1,5 +1,6 @@
 import {
   type AdminAction,
+  allowsReconfiguration,
   clientInstanceName,
   type RequestError,
   type RequestId,
@@ -55,7 +56,10 @@ export class UserRequests {
 
   /** Submits an administrator's request to change the voters or the leader. A successful result is empty. */
   control(action: AdminAction, done: RequestCallback): RequestId | null {
-    if (!this.run.spec.protocol.voters.canChange) return refuse(done, 'unsupported');
+    const { protocol, options } = this.run.spec;
+    const isSupported =
+      action.kind === 'reconfigure' ? allowsReconfiguration(protocol, options) : protocol.voters.canChange;
+    if (!isSupported) return refuse(done, 'unsupported');
     return this.submit(done, (target, request) => target.request({ type: 'control', request, action }));
   }
 

@@ -21,7 +21,7 @@ export const raftClientMutants: readonly Mutant[] = [
     edits: [
       {
         file: reads,
-        find: '!isQuorum(configuration, hasConfirmed)',
+        find: '!isQuorum(step.state, hasConfirmed)',
         replace: 'false',
       },
     ],

@@ -13,7 +13,7 @@ export const membershipMutants: readonly Mutant[] = [
       {
         file: configuration,
         find: 'const reached = majorityValue(voters, value);',
-        replace: 'const reached = majorityValue([...voters, ...arguments[0].learners], value);',
+        replace: 'const reached = majorityValue([...voters, ...configuration.learners], value);',
       },
     ],
     nodes: 5,

@@ -1,4 +1,5 @@
 import {
+  checkQuorumSizes,
   getProcessNamesForNode,
   type NodeId,
   type Observation,
@@ -105,6 +106,7 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
   constructor(options: VirtualClusterOptions<Network>) {
     const { nodes, servers = nodes, seed, reportsLinks = true } = options;
     const { scheduler } = this;
+    checkQuorumSizes(options.protocol, options.voters.length, options.protocolOptions);
     this.options = options;
     this.servers = [...servers];
     this.diskRandom = seedRandom(seed, 'disk');

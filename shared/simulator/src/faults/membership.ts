@@ -1,6 +1,7 @@
 import {
   type AdminAction,
   type AnyProtocol,
+  allowsReconfiguration,
   type NodeId,
   nextBoolean,
   nextFloat,
@@ -51,10 +52,14 @@ export function sampleMembershipPlan(
   nodes: readonly NodeId[],
   seed: number,
   { gone }: FaultBudget,
+  protocolOptions?: unknown,
 ): MembershipPlan {
   const random = seedRandom(seed, 'membership');
   const changes =
-    protocol.voters.canChange && nodes.length > 1 && gone.length === 0 && nextBoolean(random, 0.5);
+    allowsReconfiguration(protocol, protocolOptions) &&
+    nodes.length > 1 &&
+    gone.length === 0 &&
+    nextBoolean(random, 0.5);
   if (!changes) {
     return { voters: nodes, changeEveryMs: 0, transferChance: 0, isStepwise: false };
   }

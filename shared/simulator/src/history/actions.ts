@@ -1,4 +1,4 @@
-import { minClusterSpeed, unreachable } from '@quorate/protocols/core';
+import { allowsReconfiguration, minClusterSpeed, unreachable } from '@quorate/protocols/core';
 import {
   breakpointSchema,
   type ManualStepError,
@@ -105,7 +105,8 @@ function change(
       return cluster.node(action.node).request(action.type, action.operation, run, onResult);
     case 'reconfigure': {
       const [requester, voters] = [cluster.node(action.node), action.voters.map((id) => cluster.node(id))];
-      if (protocol.voters.canChange) for (const { id } of voters) cluster.addServer(id);
+      if (allowsReconfiguration(protocol, cluster.options.protocolOptions))
+        for (const { id } of voters) cluster.addServer(id);
       return requester.control({ kind: action.type, voters: action.voters }, run, onResult);
     }
     case 'transferLeadership':

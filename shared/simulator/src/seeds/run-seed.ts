@@ -1,5 +1,6 @@
 import { maxCommandsPerBatch } from '@quorate/protocols/commands';
 import {
+  hasChangedQuorum,
   maxToleratedCrashes,
   type NodeId,
   nextBoolean,
@@ -252,7 +253,8 @@ function sampleRun(options: SeedSimulationOptions) {
   const { network, diskLatencyMaxMs, ...load } = sampleFaultAndLoadPlan(seed, faults);
   const protocolOptions = selectProtocolOptions(options);
   const isDetector = isStandaloneDetector(protocol);
-  const initialVoters = isDetector ? nodes : sampleVoters(protocol, nodes, seed);
+  const initialVoters =
+    isDetector || hasChangedQuorum(protocolOptions) ? nodes : sampleVoters(protocol, nodes, seed);
   const tolerated =
     protocol.faultModel.maxCrashes?.(initialVoters.length, protocolOptions) ??
     maxToleratedCrashes(initialVoters.length);
@@ -264,7 +266,7 @@ function sampleRun(options: SeedSimulationOptions) {
   );
   const sampled = sampleFaultSchedule(seed, nodes, budget, faults);
   const byzantineNodes = selectByzantineNodes(options, initialVoters, budget);
-  const membership = sampleMembershipPlan(protocol, initialVoters, seed, budget);
+  const membership = sampleMembershipPlan(protocol, initialVoters, seed, budget, protocolOptions);
   const { voters } = membership;
   const isHostile =
     !isDetector &&

@@ -12,6 +12,8 @@ export type MonitoredRun = {
   readonly protocol: string;
   readonly voters: readonly NodeId[];
   readonly options: unknown;
+  /** True in a simulation, whose nodes' times can be compared exactly. */
+  readonly hasOneClock?: boolean;
 };
 
 /** Checks the invariants of one run. */
@@ -26,7 +28,7 @@ export class SafetyMonitor {
   constructor(run: MonitoredRun, storedEvents: readonly TraceEvent[] = []) {
     const { protocol, voters, options } = run;
     this.run = run;
-    this.#checker = new TraceInvariantChecker(listTraceInvariants(protocol, options));
+    this.#checker = new TraceInvariantChecker(listTraceInvariants(protocol, options), run.hasOneClock);
     this.#assignment =
       protocol === 'custom' ? new AssignmentCheck(String(Object(options).assignment), voters) : null;
     for (const event of storedEvents) this.addEvent(event, null);

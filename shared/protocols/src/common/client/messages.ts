@@ -48,6 +48,7 @@ export const adminRefusalReasons = [
   'bad-voters',
   'not-caught-up',
   'not-transferred',
+  'unsupported',
 ] as const;
 export type AdminRefusalReason = (typeof adminRefusalReasons)[number];
 /**

@@ -6,6 +6,8 @@ import type { ClientReason, PendingRead, UnansweredRequests } from '../client/in
  * uses it to detect stale reads.
  */
 export const leaseReadTraceCode = 'read-by-lease';
+/** The same for reads that a leader serves at once because the rule `confirm-reads` is switched off. */
+export const unconfirmedReadTraceCode = 'read-unconfirmed';
 
 /**
  * The client requests that a leader has not yet answered. Reads do not enter the log. Each waits until a
@@ -107,16 +109,17 @@ export function completeReadIndexRound<Message>(
   leader.confirming = [];
 }
 
-/** Serves reads without first confirming the leadership with a quorum. The caller must hold a valid lease. */
-export function serveReadsUnderLease<Message>(
+/** Serves reads without first confirming the leadership with a quorum. That is safe only under a valid lease. */
+export function serveReadsLocally<Message>(
   step: Step<Message>,
   leader: LeaderPendingRequests,
   reads: readonly PendingRead[],
   atIndex: Index,
+  traceCode = leaseReadTraceCode,
 ): void {
   const [first] = reads;
   if (first === undefined) return;
-  addTraceNote(step, leaseReadTraceCode, { index: atIndex, client: first.client });
+  addTraceNote(step, traceCode, { index: atIndex, client: first.client });
   queryStoreForReads(step, leader, reads, atIndex);
 }
 

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../core/index.js';
+import { isRuleDisabled, type NodeId } from '../../core/index.js';
 import { startStateTransferIfBehind } from '../checkpoints.js';
 import type { Batch, Digest, SequenceNumber, StatusMessage } from '../messages.js';
 import { getMissingBatchDigests } from '../new-view.js';
@@ -296,6 +296,7 @@ function resendSlot(step: PbftStepContext, from: NodeId, slot: SequenceSlot, pha
   }
   if (phase < 2 && ownPrepare !== null && isAcceptedDurable)
     sendToReplica(step, from, { type: 'prepare', prepare: ownPrepare });
+  if (isRuleDisabled(state, 'commit-phase')) return;
   if (isPrepared(state, slot) && slot.isPreparedDurable && slot.prepared !== null) {
     sendToReplica(step, from, { type: 'commit', ...slot.prepared.prePrepare.body });
   }

@@ -40,6 +40,8 @@ export function onReconfigure(
 ): void {
   const { state, now } = step;
   const { change } = leader;
+  // A quorum size is chosen for one number of voters.
+  if (state.options.quorumSize > 0) return respondToAdminRequest(step, [requester], 'unsupported');
   const pendingTarget = change?.target ?? state.configuration.incoming;
   if (leader.transfer !== null) return respondToAdminRequest(step, [requester], 'busy');
   const isOther = pendingTarget !== null && !areSameNodes(pendingTarget, target);
@@ -132,13 +134,13 @@ function nodesBlockingChange(
   leader: LeaderRole,
   { target, newcomers }: Reconfiguration,
 ): readonly NodeId[] {
-  const { self } = step.state;
+  const { self, options } = step.state;
   // A new leader initially treats all followers as active, so also require an actual acknowledgement.
   const isResponsive = (node: NodeId): boolean =>
     node === self || ((leader.progress[node]?.matchIndex ?? 0) > 0 && isRecentlyActive(step, leader, node));
   const learning = (newcomers ?? []).filter(({ node, isCaughtUp }) => !isCaughtUp || !isResponsive(node));
   if (learning.length > 0) return learning.map(({ node }) => node);
-  return isQuorum(createConfiguration(target), isResponsive)
+  return isQuorum({ configuration: createConfiguration(target), options }, isResponsive)
     ? []
     : target.filter((node) => !isResponsive(node));
 }

@@ -1,15 +1,18 @@
-import type { ClientReason, PendingRead } from '../../common/client/index.js';
+import type { PendingRead } from '../../common/client/index.js';
 import {
   completeReadIndexRound,
   explainQueuedReads,
   reportReadConfirmations,
+  serveReadsLocally,
   startReadRound,
+  unconfirmedReadTraceCode,
 } from '../../common/log/index.js';
-import type { NodeId } from '../../core/index.js';
+import { isRuleDisabled, type NodeId } from '../../core/index.js';
 import { getAllVoters, getQuorumSize, isQuorum } from '../configuration.js';
 import * as logs from '../log.js';
 import { getFollowerProgress } from '../progress.js';
 import { sendHeartbeat } from '../replication.js';
+import type { RaftReason } from '../rules.js';
 import type { LeaderRole, RaftState } from '../state.js';
 import type { RaftStepContext } from '../step.js';
 
@@ -19,17 +22,15 @@ export function queueReads(
   leader: LeaderRole,
   client: NodeId,
   reads: readonly PendingRead[],
-): ClientReason {
+): RaftReason {
   const { state } = step;
+  if (isRuleDisabled(state, 'confirm-reads')) {
+    serveReadsLocally(step, leader, reads, state.commitIndex, unconfirmedReadTraceCode);
+    return { code: 'read-unconfirmed', client, index: state.commitIndex };
+  }
   leader.waiting.push(...reads);
   startReadIndexRound(step, leader);
-  return explainQueuedReads(
-    step,
-    leader,
-    client,
-    getQuorumSize(state.configuration),
-    hasCommittedInTerm(state),
-  );
+  return explainQueuedReads(step, leader, client, getQuorumSize(state), hasCommittedInTerm(state));
 }
 
 /** Starts a ReadIndex round by sending a heartbeat to all followers (dissertation 6.4, steps 1–3). */
@@ -48,8 +49,8 @@ export function confirmReadIndexRound(step: RaftStepContext, leader: LeaderRole)
   const hasConfirmed = (node: NodeId): boolean =>
     node === self || getFollowerProgress(leader, node).round >= leader.readRound;
   const confirmed = getAllVoters(configuration).filter(hasConfirmed).length;
-  if (!isQuorum(configuration, hasConfirmed))
-    return reportReadConfirmations(step, leader, confirmed, getQuorumSize(configuration));
+  if (!isQuorum(step.state, hasConfirmed))
+    return reportReadConfirmations(step, leader, confirmed, getQuorumSize(step.state));
   completeReadIndexRound(step, leader, confirmed);
   startReadIndexRound(step, leader);
 }

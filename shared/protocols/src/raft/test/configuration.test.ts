@@ -19,11 +19,13 @@ it('a joint configuration lists a server only once if it is both an old and a ne
 });
 
 describe('configuration quorums', () => {
+  const options = { quorumSize: 0 };
+
   it('any two quorums of a joint configuration share one of the old voters and one of the new voters', () => {
     fc.assert(
       fc.property(configurations, fc.subarray(nodes), fc.subarray(nodes), (configuration, a, b) => {
         const isOne = (set: readonly string[]): boolean =>
-          isQuorum(configuration, (node) => set.includes(node));
+          isQuorum({ configuration, options }, (node) => set.includes(node));
         fc.pre(isOne(a) && isOne(b));
         for (const side of [configuration.voters, configuration.incoming ?? configuration.voters]) {
           expect(side.some((node) => a.includes(node) && b.includes(node))).toBe(true);
@@ -36,9 +38,9 @@ describe('configuration quorums', () => {
     fc.assert(
       fc.property(configurations, valuesOf, (configuration, values) => {
         const valueAt = (node: string): number => values[nodes.indexOf(node)] ?? 0;
-        const reached = computeQuorumValue(configuration, valueAt);
-        expect(isQuorum(configuration, (node) => valueAt(node) >= reached)).toBe(true);
-        expect(isQuorum(configuration, (node) => valueAt(node) > reached)).toBe(false);
+        const reached = computeQuorumValue({ configuration, options }, valueAt);
+        expect(isQuorum({ configuration, options }, (node) => valueAt(node) >= reached)).toBe(true);
+        expect(isQuorum({ configuration, options }, (node) => valueAt(node) > reached)).toBe(false);
       }),
     );
   });
