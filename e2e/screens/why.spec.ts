@@ -11,7 +11,7 @@ test('a phone says in two taps why a node became the leader, and returns to the 
   const line = page.getByRole('button', { name: /became the leader.*Why\?/ }).first();
   await line.click();
   const why = page.getByRole('region', { name: 'Why?' });
-  await expect(why).toContainText(/has 3 votes.*A majority is 3.*Win with a majority \(Raft §5\.2\)/);
+  await expect(why).toContainText(/has 3 votes.*A quorum is 3.*Win with a majority \(Raft §5\.2\)/);
   await expect(why).toBeInViewport({ ratio: 0.99 });
   await why.getByText('Show it among the other rules').click();
   await expect(why.locator('[aria-current=true]')).toContainText('Election Safety');

@@ -1,3 +1,4 @@
+import { allowsReconfiguration } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import { isNodeUp, isTabResponding } from './availability.js';
 import { canFormQuorum, getCommandWaitReason, hasQuorum } from './majorities.js';
@@ -33,7 +34,8 @@ export function findHandOverObstacle(
   faults: readonly Pick<ActiveFault, 'fault'>[],
 ): HandOverObstacle | null {
   const { tabs } = table;
-  if (table.situation || findManifest(status.protocol ?? '')?.voters.canChange !== true) return 'unsupported';
+  if (table.situation || !allowsReconfiguration(findManifest(status.protocol ?? ''), status.options))
+    return 'unsupported';
   if (status.paused) return 'stopped';
   const reachesQuorum = (voter: string): boolean => {
     const seenByVoter = tabs.map((tab) => ({ ...tab, self: tab.id === voter }));

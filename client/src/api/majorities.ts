@@ -1,4 +1,4 @@
-import { byzantineQuorumSize, majority, type NodeId } from '@quorate/protocols/core';
+import { judgeQuorums, majority, type NodeId, readRuleChanges } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import { affectsLink, type FaultWithId } from '@quorate/runtime/faults';
 import { isNodeUp } from './availability.js';
@@ -60,19 +60,24 @@ export function findConnectedComponents(
 /** The reason why a command has no response yet, as far as this tab knows. */
 export type CommandWaitReason = 'paused' | 'no-majority' | 'partitioned' | 'no-leader' | 'on-its-way';
 
-/** Returns how many of `voterCount` voters a decision needs under a protocol. */
-export function getQuorumSize(protocol: string | null, voterCount: number): number {
-  const isByzantine = findManifest(protocol ?? '')?.faultModel.maxByzantineNodes !== undefined;
-  return (isByzantine ? byzantineQuorumSize : majority)(voterCount);
+/** Returns how many of `voterCount` voters a decision needs under a protocol and a run's options: the largest quorum. */
+export function getQuorumSize(protocol: string | null, voterCount: number, options?: unknown): number {
+  const manifest = findManifest(protocol ?? '') ?? { faultModel: {} };
+  return judgeQuorums(manifest, voterCount, readRuleChanges(options).quorumSizes).needed;
 }
 
 /** Returns whether the present nodes are a quorum under a protocol. During a membership change, both sets need one. */
 export function hasQuorum(
-  { protocol, voters, incoming }: Pick<ClusterStatus, 'protocol' | 'voters' | 'incoming'>,
+  {
+    protocol,
+    voters,
+    incoming,
+    options,
+  }: Pick<ClusterStatus, 'protocol' | 'voters' | 'incoming'> & { readonly options?: unknown },
   isPresent: (node: string) => boolean,
 ): boolean {
   return [voters, incoming].every(
-    (set) => set.length === 0 || set.filter(isPresent).length >= getQuorumSize(protocol, set.length),
+    (set) => set.length === 0 || set.filter(isPresent).length >= getQuorumSize(protocol, set.length, options),
   );
 }
 

@@ -1,5 +1,5 @@
 import { effect, type ReadonlySignal, untracked } from '@preact/signals';
-import type { ProtocolKind } from '@quorate/protocols/core';
+import { allowsReconfiguration, type ProtocolKind } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import type { Situation } from '@quorate/runtime/situation';
 import type { TraceEvent } from '@quorate/runtime/trace';
@@ -171,9 +171,9 @@ export function toleratesByzantine({ status }: Cluster): boolean {
   return findManifest(status.value.protocol ?? '')?.faultModel.maxByzantineNodes !== undefined;
 }
 
-/** Whether the running protocol supports changing its voters and leader. */
+/** Whether the run supports changing its voters and leader. */
 export function supportsReconfiguration({ status }: Cluster): boolean {
-  return findManifest(status.value.protocol ?? '')?.voters.canChange ?? false;
+  return allowsReconfiguration(findManifest(status.value.protocol ?? ''), status.value.options);
 }
 
 /** Whether a table's voters follow its people without a new run. A situation keeps the nodes with which it has started. */

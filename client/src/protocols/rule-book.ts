@@ -9,7 +9,6 @@ import {
   type ReasonValues,
   type RuleOutcome,
   type RuleTable,
-  safetyRules,
 } from '@quorate/protocols/core';
 import type { TracedStep } from '../cluster/state/view-state/state.js';
 import { papersText } from './common/papers.text.js';
@@ -70,8 +69,6 @@ export type Rule = RuleText & {
   readonly group: string;
   /** The paper and its section, such as "Raft §5.3", or a remark that Quorate adds the rule. */
   readonly source: string;
-  /** True if a run can switch the rule off. */
-  readonly isChangeable: boolean;
 };
 
 export function getRule<Id extends string>({ table, text }: RuleBook<Id>, id: Id): Rule {
@@ -83,7 +80,6 @@ export function getRule<Id extends string>({ table, text }: RuleBook<Id>, id: Id
     id,
     group: text.value.groups[group] ?? group,
     source: source === null ? papersText.value.own : `${papersText.value.papers[source[0]]} §${source[1]}`,
-    isChangeable: safetyRules.some((rule) => rule === id),
   };
 }
 

@@ -79,7 +79,10 @@ export function getQuorumConfig({ cluster, viewStore }: Stores<'cluster' | 'view
     findVoterSetWithoutMajority(cluster.status.value, (id) => !isDown(nodeTable.get(id))) ??
     displayed?.voters ??
     [];
-  return { voters, needed: getQuorumSize(displayed?.protocol ?? null, voters.length) };
+  return {
+    voters,
+    needed: getQuorumSize(displayed?.protocol ?? null, voters.length, cluster.status.value.options),
+  };
 }
 
 /** Returns the voters in the longest log of an earlier time, if the protocol reports them and all of them have reported. */

@@ -104,7 +104,7 @@ export function readTableState(stores: Stores): TableState | null {
     voters,
     up,
     leader,
-    quorum: getQuorumSize(protocol, voters.length),
+    quorum: getQuorumSize(protocol, voters.length, status.options),
     linkFaults: cluster.faults.value.filter(({ fault }) => fault.kind !== 'clock'),
     isPaused: status.paused,
     isViolated:

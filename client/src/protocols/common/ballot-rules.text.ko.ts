@@ -48,16 +48,16 @@ export const ballotRules: typeof ballotRulesText.value = {
     }),
     'too-few-promises': ({ me, ballot, promises, needed }) => ({
       did: `${josa(me, '이/가')} 약속을 더 기다립니다.`,
-      because: `${formatBallot(ballot, '으로/로')} 받은 약속은 ${promises}개입니다. 과반수는 ${needed}개입니다.`,
+      because: `${formatBallot(ballot, '으로/로')} 받은 약속은 ${promises}개입니다. 정족수는 ${needed}개입니다.`,
     }),
     'majority-promised': ({ me, ballot, promises, needed }) => ({
       did: `${josa(me, '이/가')} 1단계를 마쳤습니다.`,
-      because: `${formatBallot(ballot, '으로/로')} 약속 ${promises}개를 받았습니다. 과반수는 ${needed}개입니다.`,
+      because: `${formatBallot(ballot, '으로/로')} 약속 ${promises}개를 받았습니다. 정족수는 ${needed}개입니다.`,
     }),
     'late-promise': ({ me, ballot, hasMajority }) => ({
       did: `${josa(me, '이/가')} 약속을 무시했습니다.`,
       because: hasMajority
-        ? `이미 과반수가 제안 번호 ${ballot}에 약속해서 2단계로 넘어갔습니다.`
+        ? `이미 정족수가 제안 번호 ${ballot}에 약속해서 2단계로 넘어갔습니다.`
         : `제안 번호 ${ballot}에 대한 약속은 더 이상 모으지 않습니다.`,
     }),
     'foreign-ballot': ({ me, from, ballot, owner }) => ({

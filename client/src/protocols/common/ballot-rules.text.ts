@@ -49,16 +49,16 @@ export const ballotRulesText = defineText<LogRulesText<typeof ballotRules>>('bal
     }),
     'too-few-promises': ({ me, ballot, promises, needed }) => ({
       did: `${me} waits for more promises.`,
-      because: `Ballot ${ballot} has ${formatCount(promises, 'promise')}. A majority is ${needed}.`,
+      because: `Ballot ${ballot} has ${formatCount(promises, 'promise')}. A quorum is ${needed}.`,
     }),
     'majority-promised': ({ me, ballot, promises, needed }) => ({
       did: `${me} completed phase 1.`,
-      because: `Ballot ${ballot} has ${formatCount(promises, 'promise')}. A majority is ${needed}.`,
+      because: `Ballot ${ballot} has ${formatCount(promises, 'promise')}. A quorum is ${needed}.`,
     }),
     'late-promise': ({ me, ballot, hasMajority }) => ({
       did: `${me} ignored the promise.`,
       because: hasMajority
-        ? `A majority had already promised ballot ${ballot}, so ${me} is in phase 2.`
+        ? `A quorum had already promised ballot ${ballot}, so ${me} is in phase 2.`
         : `${me} is no longer collecting promises for ballot ${ballot}.`,
     }),
     'foreign-ballot': ({ me, from, ballot, owner }) => ({

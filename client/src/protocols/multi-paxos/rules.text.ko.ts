@@ -166,11 +166,11 @@ export const multiPaxosRules: typeof multiPaxosRulesText.value = {
     }),
     'too-few-votes': ({ me, slot, votes, needed }) => ({
       did: `${josa(me, '은/는')} ${slot}번 슬롯이 선택되었는지 아직 알 수 없습니다.`,
-      because: `이 슬롯에 Accepted를 보내온 수락자는 ${votes}개입니다. 과반수는 ${needed}개입니다.`,
+      because: `이 슬롯에 Accepted를 보내온 수락자는 ${votes}개입니다. 정족수는 ${needed}개입니다.`,
     }),
     chosen: ({ me, first, last, votes, needed }) => ({
       did: `${josa(me, '이/가')} ${formatSlots(first, last)}이 선택되었음을 학습했습니다.`,
-      because: `수락자 ${votes}개가 ${me}의 제안 번호에서 수락했습니다. 과반수는 ${needed}개입니다.`,
+      because: `수락자 ${votes}개가 ${me}의 제안 번호에서 수락했습니다. 정족수는 ${needed}개입니다.`,
     }),
     'not-needed': ({ me }) => ({
       did: `${me}에게는 필요 없는 Accepted였습니다.`,
@@ -245,7 +245,7 @@ export const multiPaxosRules: typeof multiPaxosRulesText.value = {
     }),
     'no-quorum': ({ me, responsive, needed }) => ({
       did: `${josa(me, '이/가')} 리더에서 물러났습니다.`,
-      because: `최근에 응답한 노드가 자신을 포함해 ${responsive}개뿐입니다. 과반수는 ${needed}개입니다.`,
+      because: `최근에 응답한 노드가 자신을 포함해 ${responsive}개뿐입니다. 정족수는 ${needed}개입니다.`,
     }),
     'pre-empted': ({ me, from, ballot, promised }) => ({
       did: `${josa(me, '이/가')} 더 큰 번호로 다시 시도하려고 제안 번호 ${ballot}의 리더에서 물러났습니다.`,

@@ -169,11 +169,11 @@ export const multiPaxosRulesText = defineText<BallotRulesText<typeof multiPaxosR
     }),
     'too-few-votes': ({ me, slot, votes, needed }) => ({
       did: `${me} can’t tell yet whether slot ${slot} is chosen.`,
-      because: `${me} has Accepted from ${formatCount(votes, 'acceptor')} for it. A majority is ${needed}.`,
+      because: `${me} has Accepted from ${formatCount(votes, 'acceptor')} for it. A quorum is ${needed}.`,
     }),
     chosen: ({ me, first, last, votes, needed }) => ({
       did: `${me} learned that ${formatSlots(first, last)} ${first === last ? 'is' : 'are'} chosen.`,
-      because: `${formatCount(votes, 'acceptor')} accepted ${first === last ? 'it' : 'them'} in ${me}’s ballot. A majority is ${needed}.`,
+      because: `${formatCount(votes, 'acceptor')} accepted ${first === last ? 'it' : 'them'} in ${me}’s ballot. A quorum is ${needed}.`,
     }),
     'not-needed': ({ me }) => ({
       did: `${me} did not need this Accepted.`,
@@ -245,7 +245,7 @@ export const multiPaxosRulesText = defineText<BallotRulesText<typeof multiPaxosR
     }),
     'no-quorum': ({ me, responsive, needed }) => ({
       did: `${me} stopped leading.`,
-      because: `Only ${formatCount(responsive, 'node')} answered lately, counting itself. A majority is ${needed}.`,
+      because: `Only ${formatCount(responsive, 'node')} answered lately, counting itself. A quorum is ${needed}.`,
     }),
     'pre-empted': ({ me, from, ballot, promised }) => ({
       did: `${me} stopped leading with ballot ${ballot}, to try a higher one.`,

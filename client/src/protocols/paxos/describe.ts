@@ -1,3 +1,4 @@
+import { hasChangedQuorum, majority, readRuleChanges } from '@quorate/protocols/core';
 import { getBallotOwner } from '@quorate/protocols/paxos';
 import { isTyped } from '../../cluster/state/narration/command-entry.js';
 import { listCurrentStates } from '../../cluster/state/narration/current-state.js';
@@ -24,7 +25,14 @@ export function describePaxos(given: NarratedRun, episode: Episode): Progress {
   // A node that only proposes does not count towards a quorum.
   const voters = given.quorum.voters.filter((node) => states.get(node)?.isAcceptor !== false);
   const [needed = given.quorum.needed] = voters.flatMap((node) => states.get(node)?.quorum ?? []);
-  const run = { ...given, quorum: { voters, needed } };
+  const { options } = given.status;
+  const promisesNeeded = readRuleChanges(options).quorumSizes.phase1QuorumSize ?? majority(voters.length);
+  // Unless a proposer is past phase 1, a decision takes the quorums of both phases.
+  const isInPhase2 = listCurrentStates(narration).some(([, { role }]) => role === 'proposing');
+  const run = {
+    ...given,
+    quorum: { voters, needed: isInPhase2 ? needed : Math.max(promisesNeeded, needed) },
+  };
   const acceptors = voters.flatMap(
     (node) => (narration.nodeTable.get(node)?.kind === 'up' && states.get(node)) || [],
   );
@@ -35,16 +43,15 @@ export function describePaxos(given: NarratedRun, episode: Episode): Progress {
     const holders = voters.flatMap((node) => states.get(node)?.accepted?.value ?? []);
     const votes = Math.max(needed, holders.filter((each) => isSamePaxosValue(each, chosen)).length);
     const value = chosen.text;
+    const tally = { count: votes, of: voters.length };
     return {
       stage: 'decided',
       text: describeCommand('chosen', run, { ...toRequest(chosen), text: value }),
       why: [
-        explainContest(run, episode, chosen, acceptors) ?? {
-          kind: 'majority-accepted',
-          value,
-          count: votes,
-          of: voters.length,
-        },
+        explainContest(run, episode, chosen, acceptors) ??
+          (hasChangedQuorum(options)
+            ? { kind: 'acceptances', needed, ...tally }
+            : { kind: 'majority-accepted', value, ...tally }),
       ],
     };
   }

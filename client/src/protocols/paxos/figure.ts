@@ -15,7 +15,7 @@ export const paxosFigure: ProtocolFigure = {
       role: describePaxosRole(node, run),
       value: (chosen ?? accepted?.value)?.text,
       isTentative: chosen === null,
-      status: chosen === null ? describeProgress(node, run) : undefined,
+      status: chosen === null ? describeProgress(node) : undefined,
       timer: 'ballot',
     };
   },
@@ -67,12 +67,12 @@ function describePaxosRole(node: ReportedNode, run: DrawnRun): string {
     : describeRole(node, run).role;
 }
 
-function describeProgress(node: ReportedNode, { quorum }: DrawnRun): Detail | undefined {
-  const { role } = node.observation;
+function describeProgress(node: ReportedNode): Detail | undefined {
+  const { role, votesNeeded } = node.observation;
   const votes = countVotes(node);
   if (votes === undefined) return undefined;
-  // If some voters only propose, the quorum is smaller than a majority of all voters.
-  const needed = Math.min(quorum.needed, getPaxosNodeState(node.observation).quorum);
+  // The node knows which voters are acceptors, and the quorum of its phase.
+  const needed = votesNeeded ?? getPaxosNodeState(node.observation).quorum;
   return countTowardsQuorum(role === 'preparing' ? 'promises' : 'accepts', votes, needed);
 }
 

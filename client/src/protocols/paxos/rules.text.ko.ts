@@ -96,7 +96,7 @@ export const paxosRules: typeof paxosRulesText.value = {
     }),
     'value-free': ({ me, value }) => ({
       did: `${josa(me, '은/는')} 값을 자유롭게 고를 수 있어 ${josa(value, '을/를')} 제안했습니다.`,
-      because: '과반수의 약속에 수락된 값이 하나도 없습니다.',
+      because: '정족수의 약속에 수락된 값이 하나도 없습니다.',
     }),
     'reports-unchecked': ({ me, value, reported, earlier }) => ({
       did: `${josa(me, '이/가')} 보고된 값을 보지 않고 ${josa(value, '을/를')} 제안했습니다.`,
@@ -120,11 +120,11 @@ export const paxosRules: typeof paxosRulesText.value = {
     }),
     'too-few-votes': ({ me, ballot, value, votes, needed }) => ({
       did: `${josa(me, '은/는')} ${josa(value, '이/가')} 선택되었는지 아직 알 수 없습니다.`,
-      because: `제안 번호 ${ballot}에서 이 값을 수락했다고 확인된 수락자는 ${votes}개입니다. 과반수는 ${needed}개입니다.`,
+      because: `제안 번호 ${ballot}에서 이 값을 수락했다고 확인된 수락자는 ${votes}개입니다. 정족수는 ${needed}개입니다.`,
     }),
     chosen: ({ me, ballot, value, votes, needed }) => ({
       did: `${josa(me, '이/가')} ${josa(value, '이/가')} 선택되었음을 학습했습니다.`,
-      because: `수락자 ${votes}개가 제안 번호 ${ballot}에서 이 값을 수락했습니다. 과반수는 ${needed}개입니다.`,
+      because: `수락자 ${votes}개가 제안 번호 ${ballot}에서 이 값을 수락했습니다. 정족수는 ${needed}개입니다.`,
     }),
     'old-acceptance': ({ me, from, ballot, known }) => ({
       did: `${josa(me, '은/는')} 이 Accepted를 세지 않았습니다.`,

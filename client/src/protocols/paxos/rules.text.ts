@@ -99,7 +99,7 @@ export const paxosRulesText = defineText<BallotRulesText<typeof paxosRules>>('pa
     }),
     'value-free': ({ me, value }) => ({
       did: `${me} was free to propose ${value}.`,
-      because: 'None of the majority’s promises reports an accepted value.',
+      because: 'None of the quorum’s promises reports an accepted value.',
     }),
     'reports-unchecked': ({ me, value, reported, earlier }) => ({
       did: `${me} proposed ${value} without looking at the reports.`,
@@ -123,11 +123,11 @@ export const paxosRulesText = defineText<BallotRulesText<typeof paxosRules>>('pa
     }),
     'too-few-votes': ({ me, ballot, value, votes, needed }) => ({
       did: `${me} can’t tell yet whether ${value} is chosen.`,
-      because: `${me} knows of ${formatCount(votes, 'acceptor')} with that value in ballot ${ballot}. A majority is ${needed}.`,
+      because: `${me} knows of ${formatCount(votes, 'acceptor')} with that value in ballot ${ballot}. A quorum is ${needed}.`,
     }),
     chosen: ({ me, ballot, value, votes, needed }) => ({
       did: `${me} learned that ${value} is chosen.`,
-      because: `${formatCount(votes, 'acceptor')} accepted it in ballot ${ballot}. A majority is ${needed}.`,
+      because: `${formatCount(votes, 'acceptor')} accepted it in ballot ${ballot}. A quorum is ${needed}.`,
     }),
     'old-acceptance': ({ me, from, ballot, known }) => ({
       did: `${me} did not count this Accepted.`,

@@ -28,7 +28,7 @@ function ignore(me: string, from: string, what: string): string {
 function describeQuorum(needed: number | null, unit: string): string {
   return needed === null
     ? '기존 투표 노드와 새 투표 노드에서 각각 과반수가 필요합니다.'
-    : `과반수는 ${needed}${unit}입니다.`;
+    : `정족수는 ${needed}${unit}입니다.`;
 }
 
 const timedOut = '리더의 메시지가 오지 않은 채 선거 타임아웃이 지났습니다.';
@@ -315,12 +315,12 @@ export const raftRules: typeof raftRulesText.value = {
       because: `사본은 리더만 세는데, ${josa(me, '은/는')} 지금 ${role}입니다.`,
     }),
     'older-term-entry': ({ me, index, entryTerm, term }) => ({
-      did: `${josa(me, '은/는')} 과반수가 저장한 ${index}번 엔트리를 커밋하지 않았습니다.`,
+      did: `${josa(me, '은/는')} 정족수가 저장한 ${index}번 엔트리를 커밋하지 않았습니다.`,
       because: `임기 ${entryTerm}의 엔트리인데, ${josa(me, '은/는')} 임기 ${term}의 리더입니다.`,
     }),
     'older-term-committed': ({ me, index, entryTerm, term }) => ({
       did: `${josa(me, '이/가')} ${index}번 엔트리까지 커밋했습니다.`,
-      because: `과반수가 저장했습니다. 현재 임기(${term})가 아닌 임기 ${entryTerm}의 엔트리지만, 이를 막는 규칙이 꺼져 있습니다.`,
+      because: `정족수가 저장했습니다. 현재 임기(${term})가 아닌 임기 ${entryTerm}의 엔트리지만, 이를 막는 규칙이 꺼져 있습니다.`,
     }),
     'snapshot-accepted': ({ me, from, index, commitIndex }) => ({
       did: `${josa(me, '이/가')} ${from}의 스냅샷을 설치합니다.`,
@@ -390,7 +390,7 @@ export const raftRules: typeof raftRulesText.value = {
     }),
     'no-quorum': ({ me }) => ({
       did: `${josa(me, '이/가')} 리더에서 물러났습니다.`,
-      because: '선거 타임아웃이 지나도록 과반수의 응답을 받지 못했습니다.',
+      because: '선거 타임아웃이 지나도록 정족수의 응답을 받지 못했습니다.',
     }),
     'clock-jumped': ({ me }) => ({
       did: `${josa(me, '이/가')} 리더에서 물러났습니다.`,

@@ -34,9 +34,7 @@ function refuse({ me, from, isPreVote }: { me: string; from: string; isPreVote: 
 
 /** `needed` is null in a joint configuration. */
 function describeQuorum(needed: number | null): string {
-  return needed === null
-    ? 'It takes a majority of the old voters and of the new.'
-    : `A majority is ${needed}.`;
+  return needed === null ? 'It takes a majority of the old voters and of the new.' : `A quorum is ${needed}.`;
 }
 
 function count(votes: number, needed: number | null, kind: string): string {
@@ -330,12 +328,12 @@ export const raftRulesText = defineText<LogRulesText<typeof raftRules>>('raftRul
       because: `Only a leader counts copies, and ${me} is now a ${role}.`,
     }),
     'older-term-entry': ({ me, index, entryTerm, term }) => ({
-      did: `${me} did not commit entry ${index}, although a majority stores it.`,
+      did: `${me} did not commit entry ${index}, although a quorum stores it.`,
       because: `The entry is from term ${entryTerm}, and ${me} leads term ${term}.`,
     }),
     'older-term-committed': ({ me, index, entryTerm, term }) => ({
       did: `${me} committed up to entry ${index}.`,
-      because: `A majority stores it. It is from term ${entryTerm} and not ${term}, but the rule against that is switched off.`,
+      because: `A quorum stores it. It is from term ${entryTerm} and not ${term}, but the rule against that is switched off.`,
     }),
     'snapshot-accepted': ({ me, from, index, commitIndex }) => ({
       did: `${me} installs ${from}’s snapshot.`,
@@ -405,7 +403,7 @@ export const raftRulesText = defineText<LogRulesText<typeof raftRules>>('raftRul
     }),
     'no-quorum': ({ me }) => ({
       did: `${me} stepped down.`,
-      because: `No majority has answered ${me} for a whole election timeout.`,
+      because: `No quorum has answered ${me} for a whole election timeout.`,
     }),
     'clock-jumped': ({ me }) => ({
       did: `${me} stepped down.`,

@@ -1,4 +1,4 @@
-import { majority, type NodeId } from '@quorate/protocols/core';
+import { hasChangedQuorum, majority, type NodeId } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import { QuorateError, requestErrorMessages } from '../../api/error.js';
 import type { LessonView } from '../../api/lessons.js';
@@ -109,6 +109,8 @@ export class ClusterCommands {
         'unsupported',
         'A group’s voters are its members. To go on without an absent one: quorate.groups.continueWithout(id).',
       );
+    if (hasChangedQuorum(run.options))
+      throw new QuorateError('unsupported', 'This run sets a quorum size, which fixes its voters.');
     // Two voters tolerate no crash, but are a valid step between one and three.
     await changeVoters(room, run, checkVoters(room, given, 1, found.voters.max));
   }

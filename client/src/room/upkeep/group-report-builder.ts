@@ -86,7 +86,7 @@ export class GroupReportBuilder {
     const exposed = run.isAgreementViolated ? [...revealed, ...proven] : revealed;
     return {
       ...{ id, protocol, paused, speed, voters, leader, epoch },
-      quorum: getQuorumSize(protocol, voters.length),
+      quorum: getQuorumSize(protocol, voters.length, run.options),
       isElecting: states.some((each) => each.leader === null),
       hasFaults: run.faults.length > 0,
       isAgreementViolated: isFree && run.isAgreementViolated,

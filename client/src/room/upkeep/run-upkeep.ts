@@ -219,7 +219,7 @@ export class RunUpkeep {
       !this.#hasDeparted(node) && !document?.groupWork?.formerSeats?.some((seat) => seat.node === node);
     const mayReturn = (node: NodeId): boolean =>
       !run.excluded.includes(node) && (document?.group?.members.includes(node) || isUnknown(node));
-    return !hasQuorum({ ...membership, protocol: run.protocol }, (node) =>
+    return !hasQuorum({ ...membership, protocol: run.protocol, options: run.options }, (node) =>
       mayReturn(findSpare(document, node)?.holder ?? node),
     );
   }

@@ -48,7 +48,7 @@ test('says that an isolated leader holds a read, and how many nodes have confirm
   await control.faults.set(createBidirectionalFaults('cut', leader, '*'));
   const member = getClusterMembers(stores).find(({ id }) => id === leader) ?? expect.fail('no leader');
   performAction(submitCommandVia(member, { op: 'get', path: '/lunch' }), stores);
-  await shows(/holds your read until a majority confirms that .+ still leads: 1 of the 3 needed/);
+  await shows(/holds your read until a quorum confirms that .+ still leads: 1 of the 3 needed/);
   await control.clearFaults();
   expect((await pass(60_000, /found nothing/)).at(-1)).toMatch(/found nothing/);
 });

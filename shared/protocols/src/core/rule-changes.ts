@@ -41,7 +41,7 @@ export function hasChangedQuorum(options: unknown): boolean {
 
 /** Returns whether a run's voters can change. A quorum size is chosen for one number of voters, so it fixes them. */
 export function allowsReconfiguration(
-  manifest: Pick<AnyProtocolManifest, 'voters'> | undefined,
+  manifest: Pick<AnyProtocolManifest, 'voters'> | null | undefined,
   options: unknown,
 ): boolean {
   return manifest?.voters.canChange === true && !hasChangedQuorum(options);
@@ -50,7 +50,7 @@ export function allowsReconfiguration(
 type Manifest = Pick<AnyProtocolManifest, 'changeable' | 'faultModel'>;
 
 /** Returns the rules that a protocol lets a run switch off, and the quorums whose size it lets a run set. */
-export function getChangeableRules(manifest: Pick<Manifest, 'changeable'> | undefined): {
+export function getChangeableRules(manifest: Pick<Manifest, 'changeable'> | null | undefined): {
   readonly rules: readonly SafetyRule[];
   readonly quorums: readonly QuorumOption[];
 } {

@@ -48,8 +48,7 @@ export function summarizePaxosState(state: PaxosState): Observation {
         : {}),
       ...proposalDetail('accepted', acceptor.accepted),
       ...proposalDetail('chosen', learner.chosen),
-      // The quorum that the node waits for: of promises in phase 1, and otherwise of acceptances.
-      quorum: getPhaseQuorumSize(ballot.phase === 'preparing' ? 1 : 2, acceptors.length, options),
+      quorum: getPhaseQuorumSize(2, acceptors.length, options),
       ...(proposer.value === null ? {} : { wanted: summarizeValue(proposer.value).value }),
     },
   };

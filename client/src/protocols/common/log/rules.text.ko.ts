@@ -81,7 +81,7 @@ export const clientRules: typeof clientRulesText.value = {
       because:
         needed === null
           ? `${josa(me, '이/가')} 아직 리더임을 기존 투표 노드와 새 투표 노드의 과반수가 모두 확인해야 합니다. 지금까지 ${confirmed}개가 확인했습니다.`
-          : `${josa(me, '이/가')} 아직 리더임을 과반수가 확인해야 합니다. 필요한 ${needed}개 중 자신을 포함해 ${confirmed}개가 확인했습니다.`,
+          : `${josa(me, '이/가')} 아직 리더임을 정족수가 확인해야 합니다. 필요한 ${needed}개 중 자신을 포함해 ${confirmed}개가 확인했습니다.`,
     }),
     'read-awaits-commit': ({ me, client }) => ({
       did: `${josa(me, '이/가')} ${client}의 읽기를 보류합니다.`,
@@ -89,7 +89,7 @@ export const clientRules: typeof clientRulesText.value = {
     }),
     'read-confirmed': ({ me, client, confirmed }) => ({
       did: `${josa(me, '이/가')} ${client}의 읽기에 응답할 수 있습니다.`,
-      because: `${josa(me, '이/가')} 아직 리더임을 과반수(자신을 포함해 노드 ${confirmed}개)가 확인했습니다.`,
+      because: `${josa(me, '이/가')} 아직 리더임을 정족수(자신을 포함해 노드 ${confirmed}개)가 확인했습니다.`,
     }),
     'requests-postponed': ({ me, count }) => ({
       did: `${josa(me, '이/가')} 요청 ${count}개를 나중에 다시 보내라고 했습니다.`,

@@ -84,7 +84,7 @@ export const clientRulesText = defineText<RulesText<typeof clientRules>>('client
       because:
         needed === null
           ? `The old and the new majority must both confirm that ${me} still leads. So far, ${confirmed} ${pluralize(confirmed, 'node has', 'nodes have')}.`
-          : `A majority must confirm that ${me} still leads: ${confirmed} of the ${needed} needed, counting itself.`,
+          : `A quorum must confirm that ${me} still leads: ${confirmed} of the ${needed} needed, counting itself.`,
     }),
     'read-awaits-commit': ({ me, client }) => ({
       did: `${me} holds ${client}’s read.`,
@@ -92,7 +92,7 @@ export const clientRulesText = defineText<RulesText<typeof clientRules>>('client
     }),
     'read-confirmed': ({ me, client, confirmed }) => ({
       did: `${me} can answer ${client}’s read.`,
-      because: `A majority has confirmed that ${me} still leads: ${formatCount(confirmed, 'node')}, counting itself.`,
+      because: `A quorum has confirmed that ${me} still leads: ${formatCount(confirmed, 'node')}, counting itself.`,
     }),
     'requests-postponed': ({ me, count }) => ({
       did: `${me} asked the client to send ${formatCount(count, 'request')} again later.`,

@@ -32,9 +32,9 @@ export const logFamily: typeof logFamilyText.value = {
     'note:committed': (me, d, name) =>
       `${appendKoreanParticle(me, '이/가')} ${appendKoreanParticle(formatRangeFromFields(d, 'first', 'last', formatEntryRange), '을/를')} 커밋했습니다. 정족수(${summarizeNames(getNodeNamesFromField(d, 'holders', name))})가 저장했기 때문입니다.`,
     'note:read-held': (me, d, name) =>
-      `${appendKoreanParticle(me, '이/가')} 자신이 아직 리더임을 과반수가 확인해 줄 때까지 ${getNodeNameFromField(d, 'client', name)}의 읽기를 보류합니다.`,
+      `${appendKoreanParticle(me, '이/가')} 자신이 아직 리더임을 정족수가 확인해 줄 때까지 ${getNodeNameFromField(d, 'client', name)}의 읽기를 보류합니다.`,
     'note:read-confirmed': (me, d, name) =>
-      `${appendKoreanParticle(me, '이/가')} 아직 리더임을 과반수가 확인했으므로 ${getNodeNameFromField(d, 'client', name)}의 읽기에 응답합니다.`,
+      `${appendKoreanParticle(me, '이/가')} 아직 리더임을 정족수가 확인했으므로 ${getNodeNameFromField(d, 'client', name)}의 읽기에 응답합니다.`,
     'note:read-by-lease': (me, d, name) => {
       const client = getNodeNameFromField(d, 'client', name);
       return `${appendKoreanParticle(me, '이/가')} 리스를 믿고, 정족수에 묻지 않은 채 ${client === me ? '자기 클라이언트' : client}의 읽기에 응답했습니다(${formatEventField(d, 'index')}번 엔트리 기준).`;

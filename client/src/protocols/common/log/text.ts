@@ -33,9 +33,9 @@ export const logFamilyText = defineText('logFamily', {
     'note:committed': (me, d, name) =>
       `${me} committed ${formatRangeFromFields(d, 'first', 'last', formatEntryRange)}, stored by a quorum: ${summarizeNames(getNodeNamesFromField(d, 'holders', name))}.`,
     'note:read-held': (me, d, name) =>
-      `${me} holds ${getNodeNameFromField(d, 'client', name)}’s read until a majority confirms that ${me} still leads.`,
+      `${me} holds ${getNodeNameFromField(d, 'client', name)}’s read until a quorum confirms that ${me} still leads.`,
     'note:read-confirmed': (me, d, name) =>
-      `A majority confirmed that ${me} still leads, so it answers ${getNodeNameFromField(d, 'client', name)}’s read.`,
+      `A quorum confirmed that ${me} still leads, so it answers ${getNodeNameFromField(d, 'client', name)}’s read.`,
     'note:read-by-lease': (me, d, name) => {
       const client = getNodeNameFromField(d, 'client', name);
       return `${me} used its lease to serve a read for ${client === me ? 'its own client' : client} at entry ${formatEventField(d, 'index')}, without a quorum.`;

@@ -1,4 +1,5 @@
 import {
+  checkQuorumSizes,
   compareIds,
   type NodeId,
   nextCounterValue,
@@ -233,7 +234,9 @@ function parseNewRun(run: RunEntry): RunEntry {
     throw new QuorateError('too-large', 'The options of the run are too large.');
   const protocol = requireProtocol(run.protocol);
   validateVoters(run.voters, { known: run.servers, present: [] }, protocol.voters.min, protocol.voters.max);
-  return { ...run, options: mapError('bad-options', Error, () => parsePublicOptions(protocol, run.options)) };
+  const options = mapError('bad-options', Error, () => parsePublicOptions(protocol, run.options));
+  mapError('bad-options', Error, () => checkQuorumSizes(protocol, run.voters.length, options));
+  return { ...run, options };
 }
 
 /** Returns `fields`. Throws a `too-large` error if they make the run grow beyond `maxRunBytes`. */

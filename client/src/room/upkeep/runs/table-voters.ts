@@ -1,13 +1,13 @@
-import type { NodeId } from '@quorate/protocols/core';
+import { allowsReconfiguration, type NodeId } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import type { Room } from '../../room.js';
 import { isFreeCluster, listSpares, type RunEntry } from '../../state/index.js';
 
 /* Who votes in a group's free cluster: every member, present or not, and as many spare nodes as those lack. */
 
-/** Returns whether a run's voters can follow the table. They are fixed in a situation, and without membership changes. */
-export function canChangeVoters({ protocol, situation }: RunEntry): boolean {
-  return situation === undefined && findManifest(protocol)?.voters.canChange === true;
+/** Returns whether a run's voters can follow the table. They are fixed in a situation, by a quorum size, and without membership changes. */
+export function canChangeVoters({ protocol, options, situation }: RunEntry): boolean {
+  return situation === undefined && allowsReconfiguration(findManifest(protocol), options);
 }
 
 /** Returns whether a member's page answers this one. The server's list alone also names a phone that has locked. */

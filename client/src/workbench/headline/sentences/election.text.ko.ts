@@ -30,7 +30,7 @@ export const electionSentences: typeof english.value = {
   'removed-candidate': ({ node }) =>
     `${subject(node)} 구성에서 빠진 줄 모르고 선거를 열어 리더가 자꾸 물러납니다. 이 노드를 다운시키거나 CheckQuorum을 켜고 실행하세요.`,
   'won-term': ({ node, epoch, count, of }) =>
-    `${subject(node)} 임기(term) ${formatNumber(epoch)}의 선거에서 ${2 * count > of ? `${of}표 중 ${count}표` : '과반수의 표'}를 얻어 당선되었습니다.`,
+    `${subject(node)} 임기(term) ${formatNumber(epoch)}의 선거에서 ${2 * count > of ? `${of}표 중 ${count}표` : '정족수의 표'}를 얻어 당선되었습니다.`,
   'won-with-no-op': ({ node, epoch }) =>
     `임기 ${formatNumber(epoch)}의 리더가 된 ${subject(node)} 이전 임기의 엔트리까지 커밋하려고 빈 엔트리(no-op)를 추가했습니다.`,
   'lost-quorum': ({ node }) =>

@@ -33,7 +33,7 @@ export const electionSentences = defineText<Sentences<ElectionClaims>>('election
     `${node} missed its removal and keeps deposing leaders. Crash it, or run with CheckQuorum.`,
   // The page may have missed some of the votes.
   'won-term': ({ node, epoch, count, of }) =>
-    `${node} asked for votes, and won term ${formatNumber(epoch)} with ${2 * count > of ? `${count} of ${of}` : 'a majority'}.`,
+    `${node} asked for votes, and won term ${formatNumber(epoch)} with ${2 * count > of ? `${count} of ${of}` : 'a quorum'}.`,
   'won-with-no-op': ({ node, epoch }) =>
     `${node} won term ${formatNumber(epoch)}, and appended a no-op: an empty entry that commits the earlier ones.`,
   'lost-quorum': ({ node }) => `${node} lost contact with a quorum and stepped down (CheckQuorum).`,

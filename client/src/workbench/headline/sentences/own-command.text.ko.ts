@@ -10,7 +10,7 @@ export const ownCommandSentences: typeof english.value = {
   'awaits-leader': ({ value }, { terms }) =>
     `${subject(`“${value}”`)} 새 ${object(terms.leader)} 기다립니다.`,
   'read-held': ({ node, count, needed }) =>
-    `${topic(node)} 자신이 아직 리더임을 과반수가 확인해 줄 때까지 읽기를 보류합니다. 필요한 ${needed}개 중 ${count}개가 확인했습니다.`,
+    `${topic(node)} 자신이 아직 리더임을 정족수가 확인해 줄 때까지 읽기를 보류합니다. 필요한 ${needed}개 중 ${count}개가 확인했습니다.`,
   'read-held-jointly': ({ node }) =>
     `${topic(node)} 자신이 아직 리더임을 이전 구성과 새 구성의 과반수가 모두 확인해 줄 때까지 읽기를 보류합니다.`,
   'no-result': ({ value }) => `“${value}”의 결과를 받지 못했습니다.`,

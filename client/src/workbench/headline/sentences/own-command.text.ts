@@ -10,7 +10,7 @@ export const ownCommandSentences = defineText<Sentences<OwnCommandClaims>>('ownC
   'must-wait': ({ value }) => `Your “${value}” must wait.`,
   'awaits-leader': ({ value }, { terms }) => `Your “${value}” waits for a new ${terms.leader}.`,
   'read-held': ({ node, count, needed }) =>
-    `${node} holds your read until a majority confirms that ${node} still leads: ${count} of the ${needed} needed.`,
+    `${node} holds your read until a quorum confirms that ${node} still leads: ${count} of the ${needed} needed.`,
   'read-held-jointly': ({ node }) =>
     `${node} holds your read until a majority of the old voters and of the new confirm that ${node} still leads.`,
   'no-result': ({ value }) => `Your “${value}” got no result.`,
