@@ -77,7 +77,7 @@ test('a textbook log has only commands after a reload, and a disabled rule is an
     await expect.poll(async () => (await leader.status()).commitIndex).toBe(index);
   }
   await openPanel(host, 'Safety');
-  await expect(host.getByText('This run is unsafe. Switched off: “Joint consensus”.')).toBeVisible();
+  await expect(host.getByRole('note').filter({ hasText: 'Unsafe: “Joint consensus” is off.' })).toBeVisible();
 });
 
 /**

@@ -17,6 +17,7 @@ export const quorateErrorCodes = [
   'group-full',
   'no-spares',
   'group-too-small',
+  'rules-locked',
   'conflict',
   'not-in-room',
   'watching',

@@ -2,6 +2,7 @@ import type { Situation } from '@quorate/runtime/situation';
 import * as v from 'valibot';
 import type { LabProgress } from './labs.js';
 import type { GroupLessonProgress, LessonWording } from './lessons.js';
+import type { ChangedRules } from './majorities.js';
 import type { ReportedVoter } from './reported-nodes.js';
 
 /* Group work: the seating, the activity that the teacher assigns, and what each group reports. */
@@ -23,6 +24,13 @@ export type GroupActivity =
       readonly options?: unknown;
       /** The situation from which every group's cluster starts. It determines the protocol and the options. */
       readonly situation?: Situation;
+      /**
+       * The number of voters in every group, if `options` change a quorum. The default is the groups' size, with the
+       * usual spare nodes.
+       */
+      readonly voterCount?: number;
+      /** True if no group may change the rules. The default is the setting of the activity that this one replaces. */
+      readonly locksRules?: boolean;
     };
 
 /** An activity that the groups have started. */
@@ -135,6 +143,8 @@ export type GroupRunReport = {
   readonly voters: readonly string[];
   /** Number of voters that a decision needs. */
   readonly quorum: number;
+  /** Absent if the run has the standard rules. */
+  readonly rules?: ChangedRules;
   readonly leader: string | null;
   readonly epoch: number;
   readonly speed: number;
@@ -250,7 +260,8 @@ export interface GroupsApi {
   show(group?: number): void;
   /**
    * Replaces the current group's run with a new run of a protocol. By default it returns to the situation of the latest
-   * run or, if that had none, to the assigned activity.
+   * run, or keeps that run's changed rules. Otherwise it returns to the assigned activity. A changed quorum keeps the
+   * current number of voters.
    */
   restart(choice?: { readonly protocol: string; readonly options?: unknown }): Promise<void>;
   /**

@@ -1,6 +1,17 @@
-import { judgeQuorums, majority, type NodeId, readRuleChanges } from '@quorate/protocols/core';
+import {
+  CounterSchema,
+  countQuorumMembers,
+  judgeQuorums,
+  majority,
+  type NodeId,
+  quorumOptions,
+  type RuleChanges,
+  readRuleChanges,
+  safetyRules,
+} from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import { affectsLink, type FaultWithId } from '@quorate/runtime/faults';
+import * as v from 'valibot';
 import { isNodeUp } from './availability.js';
 import type { ActiveFault, ClusterStatus, NodeInfo } from './types.js';
 
@@ -60,10 +71,33 @@ export function findConnectedComponents(
 /** The reason why a command has no response yet, as far as this tab knows. */
 export type CommandWaitReason = 'paused' | 'no-majority' | 'partitioned' | 'no-leader' | 'on-its-way';
 
-/** Returns how many of `voterCount` voters a decision needs under a protocol and a run's options: the largest quorum. */
+/** Returns how many of `voterCount` voters a decision needs under a protocol and a run's options. */
 export function getQuorumSize(protocol: string | null, voterCount: number, options?: unknown): number {
-  const manifest = findManifest(protocol ?? '') ?? { faultModel: {} };
+  const manifest = findManifest(protocol ?? '');
+  if (manifest === null) return majority(voterCount);
   return judgeQuorums(manifest, voterCount, readRuleChanges(options).quorumSizes).needed;
+}
+
+/** How a run differs from its protocol. `nodes` is the number of voters that count towards its quorums. */
+export type ChangedRules = RuleChanges & { readonly protocol: string; readonly nodes: number };
+
+export const ChangedRulesSchema: v.GenericSchema<ChangedRules> = v.object({
+  protocol: v.pipe(v.string(), v.maxLength(80)),
+  nodes: CounterSchema,
+  disabledRules: v.pipe(v.array(v.picklist(safetyRules)), v.maxLength(safetyRules.length), v.readonly()),
+  quorumSizes: v.record(v.picklist(quorumOptions), CounterSchema),
+});
+
+/** Returns a run's changed rules, or undefined if it has the standard ones. */
+export function findChangedRules(
+  protocol: string,
+  options: unknown,
+  voters: number,
+): ChangedRules | undefined {
+  const [manifest, changes] = [findManifest(protocol), readRuleChanges(options)];
+  const count = changes.disabledRules.length + Object.keys(changes.quorumSizes).length;
+  if (manifest === null || count === 0) return undefined;
+  return { protocol, nodes: countQuorumMembers(manifest, voters, options), ...changes };
 }
 
 /** Returns whether the present nodes are a quorum under a protocol. During a membership change, both sets need one. */

@@ -70,6 +70,7 @@ export type RunIdentity = {
   readonly run: string;
   readonly protocol: string;
   readonly voters: readonly string[];
+  readonly options: unknown;
 };
 
 /** The capability to start runs, submit commands and inject faults. */

@@ -1,5 +1,6 @@
 import type { InvariantVerdict } from '@quorate/checkers/traces';
 import type { NodeId } from '@quorate/protocols/core';
+import type { ChangedRules } from '../api/majorities.js';
 import type { EventFields } from '../ui/text/event-sentences.js';
 
 /**
@@ -56,6 +57,7 @@ export type ClaimFields = {
   readonly strategy: 'silent' | 'equivocating' | 'forge-votes' | 'colluding' | 'manual';
   readonly isSigned: boolean;
   readonly verdict: InvariantVerdict;
+  readonly rules: ChangedRules;
   /** An error or a broken rule of a user's program. */
   readonly problem: EventFields;
   readonly failure: { readonly code: string | null; readonly message: string };
@@ -321,6 +323,7 @@ export type ViolationClaims = {
   lied: 'nodes' | 'of' | 'tolerated';
   'were-byzantine': 'nodes' | 'of' | 'tolerated';
   accused: 'count' | 'isSigned';
+  'unsafe-rules': 'rules';
   'program-problem': 'problem';
   'program-explanation': 'problem';
 };

@@ -18,10 +18,11 @@ export type { SpareLaunch } from './room-options.js';
 export { RoomSignals } from './room-signals.js';
 export {
   compareDocumentVersions,
-  countSpares,
+  countUsualVoters,
   createRoomDocument,
   decodeDocumentVersion,
   emptyStoredGroups,
+  getAssignedVoterCount,
   getGeneration,
   getHostFingerprint,
   InvalidDocumentVersionError,

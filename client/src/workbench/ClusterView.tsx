@@ -14,6 +14,7 @@ import { SideColumn } from './panels/Panels.js';
 import { NodesPicture } from './picture/ClusterPicture.js';
 import { LogsPicture, useLogsWidthStyle } from './picture/LogsPicture.js';
 import { StartingMembers } from './picture/use-picture.js';
+import { RunRulesNotice } from './rules/RulesNotice.js';
 import { useStores } from './stores/index.js';
 import './cluster-view.css';
 
@@ -84,6 +85,7 @@ export function ClusterScene({
   const style = useLogsWidthStyle();
   return (
     <div class="cluster-scene" style={style}>
+      <RunRulesNotice />
       <div>
         <div class="cluster-stage">{nodes}</div>
         {children === undefined ? logs : children}

@@ -1,5 +1,10 @@
 import { computed } from '@preact/signals';
-import { findVoterSetWithoutMajority, getQuorumSize } from '../api/majorities.js';
+import {
+  type ChangedRules,
+  findChangedRules,
+  findVoterSetWithoutMajority,
+  getQuorumSize,
+} from '../api/majorities.js';
 import type { Cluster, RunIdentity } from '../cluster/cluster.js';
 import type { QuorumConfig } from '../cluster/state/membership/voters.js';
 import { combineText, type ProtocolText } from '../protocols/protocol-text.js';
@@ -27,8 +32,8 @@ const lastRuns = new WeakMap<Cluster, RunIdentity>();
 
 /** Returns the run in progress or, because a run stays on screen after it stops, the last one. */
 function findRunIdentity(cluster: Cluster): RunIdentity | null {
-  const { run, protocol, voters } = cluster.status.value;
-  if (run !== null && protocol !== null) lastRuns.set(cluster, { run, protocol, voters });
+  const { run, protocol, voters, options } = cluster.status.value;
+  if (run !== null && protocol !== null) lastRuns.set(cluster, { run, protocol, voters, options });
   return lastRuns.get(cluster) ?? cluster.stoppedRun ?? null;
 }
 
@@ -36,6 +41,12 @@ function findRunIdentity(cluster: Cluster): RunIdentity | null {
 export function getRunProtocol(cluster: Cluster): ProtocolView {
   const displayed = findRunIdentity(cluster);
   return displayed === null ? idleView : getProtocolView(displayed.protocol);
+}
+
+/** Returns the displayed run's changed rules, or undefined if it has the standard ones. */
+export function findRunRules(cluster: Cluster): ChangedRules | undefined {
+  const run = findRunIdentity(cluster);
+  return run === null ? undefined : findChangedRules(run.protocol, run.options, run.voters.length);
 }
 
 /** Returns the UI strings for the running protocol, in the current language. */
@@ -79,10 +90,7 @@ export function getQuorumConfig({ cluster, viewStore }: Stores<'cluster' | 'view
     findVoterSetWithoutMajority(cluster.status.value, (id) => !isDown(nodeTable.get(id))) ??
     displayed?.voters ??
     [];
-  return {
-    voters,
-    needed: getQuorumSize(displayed?.protocol ?? null, voters.length, cluster.status.value.options),
-  };
+  return { voters, needed: getQuorumSize(displayed?.protocol ?? null, voters.length, displayed?.options) };
 }
 
 /** Returns the voters in the longest log of an earlier time, if the protocol reports them and all of them have reported. */

@@ -44,6 +44,12 @@ export function sampleClaim(
     isSigned: pick(true, false),
     // The sentences read only a few fields of a verdict's trace events.
     verdict: verdict as unknown as ClaimFields['verdict'],
+    rules: {
+      protocol: 'raft',
+      nodes: 4,
+      disabledRules: ['election-restriction'],
+      quorumSizes: { quorumSize: number() },
+    },
     problem: {
       'title.en': 'Error',
       'title.ko': '오류',

@@ -1,6 +1,6 @@
 import type { NodeInfo } from '../../api/types.js';
 import type { Member } from '../../cluster/state/membership/member.js';
-import { countSpares, spareNames } from '../../room/index.js';
+import { countUsualVoters, getAssignedVoterCount, spareNames } from '../../room/index.js';
 import { useSustainedCondition } from '../../ui/hooks/timers.js';
 import { parseRoute } from '../../ui/platform/routes.js';
 import { ClusterScene, ClusterView } from '../../workbench/ClusterView.js';
@@ -37,10 +37,9 @@ function listStartingMembers({ room, roster }: Stores): readonly Member[] {
   const joined = roster.tabs.filter(({ holder }) => !holder).map((tab) => create(tab.name, tab));
   const founder = { ...create('name' in route ? route.name : ''), id: 'founder', isSelf: true };
   const people = joined.length > 0 ? joined : [founder];
-  const { protocol = '', situation } = activity?.kind === 'protocol' ? activity : {};
-  const count = situation
-    ? Math.max(0, situation.nodes.length - people.length)
-    : countSpares(protocol, people.length);
+  const protocol = activity?.kind === 'protocol' ? activity.protocol : '';
+  const voters = getAssignedVoterCount(activity) ?? countUsualVoters(protocol, people.length);
+  const count = Math.max(0, voters - people.length);
   // The displayed name has a suffix if a person has the same one.
   const findSpare = (name: string) => roster.tabs.find((tab) => tab.holder && tab.name.startsWith(name));
   return [...people, ...spareNames.slice(0, count).map((name) => create(name, findSpare(name)))];

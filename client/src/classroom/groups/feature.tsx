@@ -39,6 +39,7 @@ import { followGroupClusters } from './results/record-clusters.js';
 import { followGroupResults } from './results/record-results.js';
 import { loadQuestions } from './results/results.js';
 import { decodeSlide, SlidePage } from './results/Slide.js';
+import { ClassRulesDialog, classRulesDialog } from './rules/ClassRulesDialog.js';
 import {
   ClaimPrompt,
   EmptyDiskNotice,
@@ -101,6 +102,7 @@ export const groups: Feature = {
       if (name === 'leave') return <LeaveDialog />;
       if (name === 'class-situation') return <SituationDialog />;
       const work = getRoomInfo(room)?.groupWork;
+      if (work && name === classRulesDialog) return <ClassRulesDialog work={work} />;
       if (!work?.assignment) return false;
       const { activity } = work.assignment;
       if (name === 'labs') return <ActivityPanel work={work} />;

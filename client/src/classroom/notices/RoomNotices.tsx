@@ -1,4 +1,5 @@
 import { useSignal } from '@preact/signals';
+import { noRuleChanges, type RuleChanges, readRuleChanges } from '@quorate/protocols/core';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { isTabIsolated, usesRelay } from '../../api/link-paths.js';
 import type { AuthFailure, QuotaReport } from '../../api/types.js';
@@ -19,6 +20,8 @@ import { missingFeatureText } from '../../workbench/browser-support/text.js';
 import { CrashedByNotice } from '../../workbench/frame/CrashedByNotice.js';
 import { NodeFailureNotice } from '../../workbench/frame/NodeFailureNotice.js';
 import { PausedByNotice } from '../../workbench/frame/PausedByNotice.js';
+import { areSameRules } from '../../workbench/rules/describe-rules.js';
+import { rulesText } from '../../workbench/rules/text.js';
 import { requireConnection } from '../../workbench/stores/connection.js';
 import { useConnection, useRoom, useStores } from '../../workbench/stores/index.js';
 import {
@@ -262,7 +265,7 @@ function RemovalNotice() {
 /** Names the member who replaced the run that this tab was showing. */
 function NewRunNotice() {
   const { cluster, room, roster, navigation } = useStores();
-  const { protocol } = cluster.status.value;
+  const { protocol, options } = cluster.status.value;
   const { activity, generation, run } = useActivity();
   // Nobody has replaced the run after a removal, or if another group or another activity is shown.
   const context = `${activity} ${generation}`;
@@ -275,15 +278,24 @@ function NewRunNotice() {
     const timer = setTimeout(() => setShown(false), noticeMs.newRun);
     return () => clearTimeout(timer);
   }, [run, generation]);
+  const rules = readRuleChanges(options);
+  const runs = useRef<readonly { id: string; protocol: string; rules: RuleChanges }[]>([]);
+  const { run: id } = cluster.status.value;
+  if (id !== null && protocol !== null && runs.current.at(-1)?.id !== id)
+    runs.current = [...runs.current.slice(-1), { id, protocol, rules }];
+  const previous = runs.current.at(-2);
   const by = findRunStarter(room);
   if (!isShown || protocol === null || by === null || by === roster.self?.id || navigation.isProjector)
     return null;
+  const name = markUpNodeName(roster.nameOf(by));
+  const text =
+    previous?.protocol === protocol && !areSameRules(previous.rules, rules)
+      ? rulesText.value[areSameRules(rules, noRuleChanges) ? 'restoredBy' : 'changedBy'](name)
+      : actionText.value.startedBy(name, getProtocolName(protocol));
   return (
     <Notice key={run}>
       <p>
-        <Sentence
-          text={actionText.value.startedBy(markUpNodeName(roster.nameOf(by)), getProtocolName(protocol))}
-        />
+        <Sentence text={text} />
       </p>
     </Notice>
   );

@@ -66,8 +66,8 @@ export class SimulatedCluster implements Cluster {
   get stoppedRun(): RunIdentity | null {
     const cluster = this.run?.history.cluster;
     if (cluster?.isStopped !== true) return null;
-    const { run, protocol, voters } = cluster.options;
-    return { run, protocol: protocol.name, voters };
+    const { run, protocol, voters, protocolOptions } = cluster.options;
+    return { run, protocol: protocol.name, voters, options: protocolOptions };
   }
 
   /** The id of the user's own node. */

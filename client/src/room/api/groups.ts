@@ -1,19 +1,21 @@
-import { parsePublicOptions } from '@quorate/protocols/core';
-import { getSituationOptions } from '@quorate/runtime/situation';
+import { checkQuorumSizes, hasChangedQuorum, parsePublicOptions } from '@quorate/protocols/core';
+import { getSituationOptions, situationLimits } from '@quorate/runtime/situation';
 import { signalingLimits } from '@quorate/runtime/wire';
 import { addToStudyGroup, completeSeating, moveToGroup } from '../../api/assign-seats.js';
 import { getEdition } from '../../api/course-editions.js';
 import { QuorateError } from '../../api/error.js';
 import type { GroupSettings, SeatClaim } from '../../api/groups.js';
 import { findHandOverObstacle, handOverErrorMessages } from '../../api/hand-over.js';
-import { canFormQuorum, findVoterSetWithoutMajority } from '../../api/majorities.js';
+import { canFormQuorum, findChangedRules, findVoterSetWithoutMajority } from '../../api/majorities.js';
 import { findGroupOf, formsStudyGroup, listSeated } from '../../api/seating.js';
 import { checkSituation } from '../../api/situation.js';
 import type {
+  Group,
   GroupActivity,
   GroupAssignment,
   GroupLessonProgress,
   GroupsApi,
+  GroupWork,
   LabProgress,
   SeatingOptions,
 } from '../../api/types.js';
@@ -21,6 +23,7 @@ import { checkProtocolOptions, requireProtocol } from '../../api/validation.js';
 import type { Room } from '../room.js';
 import {
   countAssignedSpares,
+  countUsualVoters,
   type DocumentChangeKind,
   ExperimentIdsSchema,
   findSpare,
@@ -120,7 +123,7 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
       ? addToStudyGroup(staying, students)
       : completeSeating({ size: work.size, groups: staying }, students);
     if (groups.length === 0) throw new QuorateError('no-group', 'No student has joined yet.');
-    const activity = checkActivity(given);
+    const activity = checkActivity(given, work, groups);
     const spares = countAssignedSpares(groups, activity);
     if (spares > 0 && spares + groups.flatMap(({ members }) => members).length >= signalingLimits.maxMembers)
       throw new QuorateError('too-large', `The groups would need ${spares} spare nodes. Form larger groups.`);
@@ -156,7 +159,7 @@ export class RoomGroupsApi implements Omit<GroupsApi, 'list' | 'show'> {
       room.document?.groupWork?.assignment?.serial === document.groupWork?.assignment?.serial;
     const wasCurrent = room.document?.runs.at(-1)?.id === document.runs.at(-1)?.id;
     await promisify((done) =>
-      startGroupRun(room, document, choice ?? {}, (error) => {
+      startGroupRun(room, document, chooseRun(room, document, choice), (error) => {
         // Members who ask for a plain new run at the same moment share one.
         const isShared = error?.code === 'conflict' && !choice && wasCurrent && isSameActivity();
         done(isShared ? null : error);
@@ -276,7 +279,25 @@ function describeReplaced(document: RoomDocument, self: string): Pick<GroupAssig
   return replaces ? { replaces } : {};
 }
 
-function checkActivity(activity: GroupActivity): GroupActivity {
+/** Completes the argument of `restart`. Without one, a table keeps the rules that it has changed or restored. */
+function chooseRun(
+  room: Room,
+  { runs, groupWork }: RoomDocument,
+  choice: Parameters<GroupsApi['restart']>[0],
+): Parameters<typeof startGroupRun>[2] {
+  const [latest, activity] = [runs.at(-1), groupWork?.assignment?.activity];
+  // Locked rules come with the activity's number of voters.
+  if (latest === undefined || activity?.kind !== 'protocol' || activity.locksRules) return choice ?? {};
+  const voterCount = readClusterStatus(room).voters.length || latest.voters.length;
+  if (choice) return { ...choice, voterCount };
+  const { protocol, options, situation } = latest;
+  const hasChanges = [options, protocol === activity.protocol && activity.options].some((each) =>
+    findChangedRules(protocol, each, voterCount),
+  );
+  return hasChanges && situation === undefined ? { protocol, options, voterCount } : {};
+}
+
+function checkActivity(activity: GroupActivity, work: GroupWork, groups: readonly Group[]): GroupActivity {
   if (activity?.kind === 'lab' || activity?.kind === 'lesson') {
     const { edition: _, ...named } = activity;
     const edition = getEdition(`${activity.kind}:${activity.id}`);
@@ -287,7 +308,23 @@ function checkActivity(activity: GroupActivity): GroupActivity {
   const protocol = requireProtocol((situation ?? activity).protocol);
   const given = situation ? getSituationOptions(situation) : activity.options;
   const options = checkProtocolOptions(() => parsePublicOptions(protocol, given));
-  return { kind: 'protocol', protocol: protocol.name, options, ...(situation && { situation }) };
+  const replaced = work.assignment?.activity;
+  const locksRules = activity.locksRules ?? (replaced?.kind === 'protocol' && replaced.locksRules);
+  const checked = {
+    kind: activity.kind,
+    protocol: protocol.name,
+    options,
+    ...(locksRules && { locksRules }),
+  };
+  if (situation) return { ...checked, situation };
+  if (!hasChangedQuorum(options)) return checked;
+  const people = Math.min(work.size, Math.max(...groups.map(({ members }) => members.length)));
+  const { voterCount = countUsualVoters(protocol.name, people) } = activity;
+  const max = Math.min(protocol.voters.max, Math.max(people, situationLimits.nodes));
+  if (!(voterCount >= protocol.voters.min && voterCount <= max))
+    throw new QuorateError('bad-voters', `Pass a voterCount from ${protocol.voters.min} to ${max}.`);
+  checkProtocolOptions(() => checkQuorumSizes(protocol, voterCount, options));
+  return { ...checked, voterCount };
 }
 
 /** Returns the seated students whose phones are locked or whose tabs are closed. Only Leave or a removal gives up a seat. */

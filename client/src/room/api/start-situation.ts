@@ -23,7 +23,7 @@ export async function startSituation(
     return (room.document ?? document).runs.at(-1)?.id ?? '';
   }
   const players = await new Promise<NodeId[] | QuorateError>((resolve) =>
-    gatherPlayers(room, situation, resolve),
+    gatherPlayers(room, situation.nodes, resolve),
   );
   if (players instanceof QuorateError) throw players;
   const run = buildSituationRun(room, room.document ?? document, situation, players);

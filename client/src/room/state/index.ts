@@ -16,6 +16,7 @@ export {
   getRoomRole,
   isController,
   isRemovedFromRoom,
+  isSameApartFromRules,
   listControllers,
   listNodesWithControlPermission,
   listSigners,
@@ -99,8 +100,10 @@ export {
 export {
   countAssignedSpares,
   countSpares,
+  countUsualVoters,
   filledClusterSize,
   findSpare,
+  getAssignedVoterCount,
   listGroupNodes,
   listSpares,
   type Spare,

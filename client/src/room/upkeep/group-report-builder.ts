@@ -1,7 +1,7 @@
 import { hasPendingRequest, type Observation } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import type { Situation } from '@quorate/runtime/situation';
-import { findConnectedComponents, getQuorumSize, isLinkCut } from '../../api/majorities.js';
+import { findChangedRules, findConnectedComponents, getQuorumSize, isLinkCut } from '../../api/majorities.js';
 import type { GroupReport, GroupRunReport } from '../../api/types.js';
 import {
   findCurrentState,
@@ -11,7 +11,7 @@ import {
   type StateEvent,
 } from '../observation/index.js';
 import type { Room } from '../room.js';
-import { findSpare, isRunSecret, type RunEntry, spareNames } from '../state/index.js';
+import { findSpare, isRunSecret, isSameApartFromRules, type RunEntry, spareNames } from '../state/index.js';
 import { reportVoters } from './report-voters.js';
 import { tallyAnswers, tallyFirstAnswers } from './tally-answers.js';
 
@@ -84,9 +84,11 @@ export class GroupReportBuilder {
     const revealed = run.revealed.flatMap(({ node, ended }) => (ended ? [] : node));
     // As in the cluster view, evidence exposes its signer only once agreement is violated.
     const exposed = run.isAgreementViolated ? [...revealed, ...proven] : revealed;
+    const rules = findChangedRules(protocol, run.options, voters.length);
     return {
       ...{ id, protocol, paused, speed, voters, leader, epoch },
       quorum: getQuorumSize(protocol, voters.length, run.options),
+      ...(rules && { rules }),
       isElecting: states.some((each) => each.leader === null),
       hasFaults: run.faults.length > 0,
       isAgreementViolated: isFree && run.isAgreementViolated,
@@ -101,7 +103,7 @@ export class GroupReportBuilder {
   #listPlayers({ situation, voters }: RunEntry): readonly string[] {
     const activity = this.#room.document?.groupWork?.assignment?.activity;
     const assigned = activity?.kind === 'protocol' ? activity.situation : undefined;
-    return assigned !== undefined && JSON.stringify(situation) === JSON.stringify(assigned) ? voters : [];
+    return assigned && situation && isSameApartFromRules(situation, assigned) ? voters : [];
   }
 
   #measureStalls(

@@ -26,7 +26,14 @@ import {
 import { checkOnChange } from './check-on-change.js';
 import { recordDeparture } from './record-departure.js';
 import { repeatRun, startGroupRun } from './runs/new-run.js';
-import { canChangeVoters, chooseHolder, isAtTable, listExcluded, listPeople } from './runs/table-voters.js';
+import {
+  canChangeVoters,
+  chooseHolder,
+  hasFixedSize,
+  isAtTable,
+  listExcluded,
+  listPeople,
+} from './runs/table-voters.js';
 import { listLinkedSpares, requestSpares } from './spares/request-spares.js';
 
 /** Durations in real ms. */
@@ -65,8 +72,8 @@ type VoterRequest = {
 /**
  * Keeps the voters of a group's free cluster equal to the people at its table. Raft changes its membership. A
  * protocol with fixed members starts a new run for an arrival, and counts a leaver as crashed until then. Under every
- * protocol, departures cost the log only if the voters that remain are no quorum. A situation has fixed members, and
- * an arrival is only its client.
+ * protocol, departures cost the log only if the voters that remain are no quorum. A situation or a changed quorum fixes
+ * the members, and an arrival is then only a client.
  *
  * The acting member takes one step at a time, and derives each from the documents and the nodes' summaries alone. Any
  * member can therefore take over in the middle of a change.
@@ -150,9 +157,9 @@ export class RunUpkeep {
     const canCatchUp = (node: NodeId): boolean => room.isUp(node) && !isLinkCut(run.faults, leader, node);
     const canJoin = (node: NodeId): boolean => isAtTable(room, node) && (!canChange || canCatchUp(node));
     const people = listPeople(room).filter(
-      (node) => voters.includes(node) || (!run.situation && canJoin(node)),
+      (node) => voters.includes(node) || (!hasFixedSize(run) && canJoin(node)),
     );
-    const count = run.situation ? 0 : countSpares(run.protocol, people.length);
+    const count = hasFixedSize(run) ? 0 : countSpares(run.protocol, people.length);
     // Removing the leader would cost an election.
     const rank = (node: NodeId): number => Number(node !== leader) + Number(!room.isUp(node));
     const spares = listSpares(room.document, people)
@@ -178,7 +185,7 @@ export class RunUpkeep {
     const isSettled = canChangeVoters(run)
       ? missingSpares === 0 && hasVoters(plan, [...people, ...spares])
       : !this.#needsNewRun(plan);
-    const isDeserted = (run.situation ? listPeople(this.#room) : people).length === 0;
+    const isDeserted = (hasFixedSize(run) ? listPeople(this.#room) : people).length === 0;
     const key = isSettled || run.paused || isDeserted ? '' : [run.id, joined, left].join(' ');
     const ageMs = this.#followDifference(key);
     if (key === '') return false;

@@ -1,5 +1,6 @@
+import { hasChangedQuorum, readRuleChanges } from '@quorate/protocols/core';
 import { listProtocolNames } from '@quorate/protocols/manifest';
-import { canControl, getProtocolKind } from '../../cluster/cluster.js';
+import { canControl, getProtocolKind, getRunId, requireControl } from '../../cluster/cluster.js';
 import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
 import { Menu } from '../../ui/Menu.js';
 import { actionText } from '../actions/action.text.js';
@@ -17,7 +18,9 @@ import './bar.css';
 import type { Json } from '../../api/types.js';
 import { getEligibleVoterTabs } from '../../cluster/state/membership/tabs.js';
 import { keepOrSuggestVoters } from '../../cluster/state/membership/voters.js';
-import { type Action, ActionButton, controlRun } from '../actions/action.js';
+import { type Action, ActionButton } from '../actions/action.js';
+import { findLockedActivity, openRules } from '../rules/actions.js';
+import { replaceRules } from '../rules/describe-rules.js';
 import { chooseProtocol, getChosenOptions } from '../setup/run-choices.js';
 import { editSituation, openEditor, returnToSituation } from '../situation/actions.js';
 
@@ -49,6 +52,7 @@ export function ProtocolMenu() {
         ))}
         <Slot name="protocolItems" />
         <hr />
+        <ActionButton action={openRules} />
         <ActionButton action={openEditor} />
         <ActionButton action={editSituation} />
         <StartOverItem />
@@ -89,27 +93,40 @@ export function switchProtocol(protocol: string): Action {
   return {
     label: () => actionText.value.eraseAndStart(getProtocolName(protocol)),
     isAvailable: ({ room }) => protocol !== 'custom' || canActAsAnyNode(room),
-    perform: controlRun(async (control, run, stores) => {
-      const { cluster, commands, room, roster } = stores;
-      const status = cluster.status.value;
-      const group = getCurrentGroup(room);
-      const size = group
-        ? Math.max(group.members.length, status.voters.length)
-        : getEligibleVoterTabs(roster.tabs).length;
-      const options =
-        protocol === status.protocol ? (status.options as Json) : getChosenOptions(protocol, size);
-      commands.startingProtocol.value = protocol;
-      try {
-        if (group !== null) return await requireRoom(room).api.groups.restart({ protocol, options });
-        const voters = keepOrSuggestVoters(roster.tabs, status.voters, protocol);
-        chooseProtocol(protocol);
-        await control.stop(run);
-        await control.start({ protocol, options, voters });
-      } finally {
-        commands.startingProtocol.value = null;
-      }
-    }),
+    perform: async (stores) => startRun(stores, protocol, chooseOptions(stores, protocol)),
   };
+}
+
+/** Start over keeps the rules. Another protocol starts with the standard ones, unless the teacher has locked others. */
+function chooseOptions(stores: Stores, protocol: string): Json {
+  const { cluster, room, roster } = stores;
+  const status = cluster.status.value;
+  if (protocol === status.protocol) return status.options as Json;
+  const group = getCurrentGroup(room);
+  const size = group
+    ? Math.max(group.members.length, status.voters.length)
+    : getEligibleVoterTabs(roster.tabs).length;
+  const [options, locked] = [getChosenOptions(protocol, size), findLockedActivity(stores)];
+  return locked?.protocol === protocol ? replaceRules(options, readRuleChanges(locked.options)) : options;
+}
+
+/** Replaces the displayed run. If the options change a quorum, the new run has as many voters as this one. */
+export async function startRun(stores: Stores, protocol: string, options: Json): Promise<void> {
+  const { cluster, commands, room, roster } = stores;
+  const [control, run, status] = [requireControl(cluster), getRunId(cluster), cluster.status.value];
+  commands.startingProtocol.value = protocol;
+  try {
+    if (getCurrentGroup(room) !== null)
+      return await requireRoom(room).api.groups.restart({ protocol, options });
+    const voters = hasChangedQuorum(options)
+      ? status.voters
+      : keepOrSuggestVoters(roster.tabs, status.voters, protocol);
+    chooseProtocol(protocol);
+    await control.stop(run);
+    await control.start({ protocol, options, voters });
+  } finally {
+    commands.startingProtocol.value = null;
+  }
 }
 
 /** Returns whether a new run could erase something that was submitted in a room with other people. */

@@ -4,6 +4,8 @@ import { FigureView, maxFontSizeRem } from '../../figure/FigureView.js';
 import { clamp, fontSize } from '../../figure/shapes.js';
 import { rootFontPx, smallFontPx } from '../../ui/font.js';
 import { useSize } from '../../ui/hooks/observers.js';
+import { findSituationRules } from '../rules/describe-rules.js';
+import { RulesNotice } from '../rules/RulesNotice.js';
 import { type AnnotatedSituation, drawSituation } from './situation-logs.js';
 import './situation-picture.css';
 
@@ -40,24 +42,27 @@ export function SituationPicture({ maxTextRem = maxFontSizeRem, ...annotated }: 
   }, [situation]);
   const height = scale === 0 ? `${canvas.height / fontSize}em` : `${canvas.height * scale}px`;
   return (
-    <div
-      ref={ref}
-      class="situation-picture"
-      role="img"
-      aria-label={description}
-      tabIndex={scrolls ? 0 : undefined}
-    >
-      <div style={{ width: `${(100 * canvas.width) / visibleWidth}%`, height }}>
-        {scale > 0 && (
-          <FigureView
-            getFigure={() => [panel]}
-            label=""
-            fixedCanvas={canvas}
-            pinnedWidth={scrolls ? panel.nameWidth : undefined}
-          />
-        )}
+    <>
+      <RulesNotice rules={findSituationRules(situation)} />
+      <div
+        ref={ref}
+        class="situation-picture"
+        role="img"
+        aria-label={description}
+        tabIndex={scrolls ? 0 : undefined}
+      >
+        <div style={{ width: `${(100 * canvas.width) / visibleWidth}%`, height }}>
+          {scale > 0 && (
+            <FigureView
+              getFigure={() => [panel]}
+              label=""
+              fixedCanvas={canvas}
+              pinnedWidth={scrolls ? panel.nameWidth : undefined}
+            />
+          )}
+        </div>
       </div>
-    </div>
+    </>
   );
 }
 

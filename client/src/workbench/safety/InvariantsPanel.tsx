@@ -6,12 +6,13 @@ import { listRunning } from '../../cluster/state/narration/current-state.js';
 import { eventToLocalTime, localToClusterTime } from '../../cluster/state/view-state/clock.js';
 import { describeInvariant } from '../../protocols/common/invariant-text.js';
 import { customText } from '../../protocols/custom/text.js';
-import { getRule } from '../../protocols/rule-book.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { Slot } from '../feature.js';
-import { getDisplayedRun, getRunProtocol, getRunProtocolText } from '../run-protocol.js';
+import { describeUnsafeRules, isUnsafe } from '../rules/describe-rules.js';
+import { RunRulesNotice } from '../rules/RulesNotice.js';
+import { findRunRules, getDisplayedRun, getRunProtocol, getRunProtocolText } from '../run-protocol.js';
 import { type Stores, useCluster, useStores } from '../stores/index.js';
 import { getTimeline } from '../stores/timeline.js';
 import { describeFirstConflict } from './describe-violation.js';
@@ -30,9 +31,7 @@ export function InvariantsPanel() {
   const safety = getDisplayedSafetyReport({ viewStore });
   const text = safetyText.value;
   if (safety === null) return null;
-  const { paperInvariants, rules } = getRunProtocol(cluster);
-  const nameRule = (id: string): string =>
-    rules !== undefined && Object.hasOwn(rules.table, id) ? getRule(rules, id).name : id;
+  const { paperInvariants } = getRunProtocol(cluster);
   const inPaper = safety.invariants.filter(({ invariant }) => paperInvariants?.names.includes(invariant));
   const others = safety.invariants.filter((invariant) => !inPaper.includes(invariant));
   return (
@@ -43,9 +42,7 @@ export function InvariantsPanel() {
           <Summary safety={safety} />
         </p>
       </header>
-      {safety.disabledRules.length > 0 && (
-        <p class="unsafe-run">{text.unsafe(safety.disabledRules.map(nameRule))}</p>
-      )}
+      <RunRulesNotice />
       <Slot name="aboveInvariants" />
       {paperInvariants !== undefined && (
         <>
@@ -195,8 +192,14 @@ function LikelyCause({ invariant, safety }: InvariantProps) {
   const { cluster, roster } = useStores();
   const text = safetyText.value;
   const toleranceWarning = describeExceededTolerance(safety, cluster);
+  const rules = findRunRules(cluster);
+  if (rules && isUnsafe(rules))
+    return (
+      <>
+        : {describeUnsafeRules(rules)} {toleranceWarning}
+      </>
+    );
   if (toleranceWarning !== null) return <>: {toleranceWarning}</>;
-  if (safety.disabledRules.length > 0) return <>: {text.ruleIsOff}</>;
   if (invariant.kind === 'fresh-reads') return <>: {text.clocks}</>;
   if (invariant.kind === 'output-safety' || invariant.kind === 'node-rules')
     return <>: {customText.value.causes[invariant.kind]}</>;
@@ -254,11 +257,7 @@ export function InvariantsStatus({ onlyIfViolated = false }: { readonly onlyIfVi
   if (safety === null) return null;
   const { invariants, missing } = safety;
   const violated = invariants.filter(({ verdict }) => verdict === 'violated').length;
-  const warnings = [
-    ...(safety.disabledRules.length > 0 ? [text.unsafeInShort] : []),
-    ...(violated > 0 ? [`✗ ${text.violatedInShort(violated)}`] : []),
-  ];
-  if (warnings.length > 0) return <span class="verdict violated">{warnings.join(' · ')}</span>;
+  if (violated > 0) return <span class="verdict violated">✗ {text.violatedInShort(violated)}</span>;
   if (onlyIfViolated || missing > 0 || invariants.some(({ verdict }) => verdict !== 'holds')) return null;
   return <span class="muted">✓ {text.holdInShort(invariants.length)}</span>;
 }

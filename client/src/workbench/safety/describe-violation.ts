@@ -10,7 +10,8 @@ import { describeProblem } from '../../protocols/custom/problem.js';
 import type { DisplayedRun } from '../../protocols/protocol-view.js';
 import { listAnnouncements } from '../announcements.js';
 import { getPicture } from '../picture/use-picture.js';
-import { getDisplayedRun } from '../run-protocol.js';
+import { isUnsafe } from '../rules/describe-rules.js';
+import { findRunRules, getDisplayedRun } from '../run-protocol.js';
 import type { Stores } from '../stores/index.js';
 import {
   findAgreementViolation,
@@ -39,10 +40,12 @@ export function describeViolation(stores: Stores): ExplainedClaim | null {
   const safety = getDisplayedSafetyReport(stores);
   const disagreement = findAgreementViolation(stores)?.invariant;
   const violated = disagreement ?? safety?.invariants.find(({ verdict }) => verdict === 'violated');
+  const rules = findRunRules(cluster);
+  const changes: Claim[] = rules && isUnsafe(rules) ? [{ kind: 'unsafe-rules', rules }] : [];
   // A tab that joined late may lack the reports that prove the violation.
   if (safety === null || violated === undefined)
     return viewStore.past.shown.value === null && isViolationAnnounced(stores)
-      ? { text: { kind: 'agreement-violated', index: null }, why: [] }
+      ? { text: { kind: 'agreement-violated', index: null }, why: changes }
       : null;
   const problem = violated.violations[0]?.problem;
   const firstConflict = { kind: 'first-conflict', verdict: violated } as const;
@@ -74,7 +77,7 @@ export function describeViolation(stores: Stores): ExplainedClaim | null {
       disagreement === undefined
         ? { kind: 'invariant-violated', verdict: violated }
         : { kind: 'agreement-violated', index: isLog ? conflict.index : null },
-    why: [conflict?.claim ?? firstConflict, ...(isAttack ? [attack] : [])],
+    why: [conflict?.claim ?? firstConflict, ...(isAttack ? [attack] : []), ...changes],
   };
 }
 

@@ -45,10 +45,6 @@ export const safetyText = defineText('safety', {
   title: 'Safety',
   paperInvariants: (figure: number) => `Figure ${figure} of the Raft paper`,
   otherInvariants: 'Other checks',
-  unsafeInShort: 'Unsafe: rule off',
-  unsafe: (rules: readonly string[]) =>
-    `This run is unsafe. Switched off: ${joinNames(rules.map((rule) => `“${rule}”`))}.`,
-  ruleIsOff: 'a safety rule is switched off',
   details: 'Details',
   dismiss: 'Dismiss',
   holdInShort: (all: number) => formatCount(all, 'invariant holds', 'invariants hold'),

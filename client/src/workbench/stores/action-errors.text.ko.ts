@@ -10,6 +10,7 @@ export const actionErrors: typeof actionErrorsText.value = {
   'no-spares':
     '예비 노드가 시작되지 않았습니다. 서버가 켜져 있고, 처음에는 호스트의 탭도 열려 있어야 합니다.',
   'group-too-small': '이 그룹은 그 상황을 시작하기에 인원이 부족합니다. 대신 모든 그룹에 보내세요.',
+  'rules-locked': '선생님이 규칙을 잠갔으므로 규칙이 다른 실행은 시작할 수 없습니다.',
   'group-full': '그 그룹은 자리가 다 찼습니다. 다른 그룹을 고르세요.',
   conflict: '다른 그룹원이 먼저 했습니다.',
   'not-in-room': '이 탭은 방에 들어가 있지 않습니다.',

@@ -10,6 +10,7 @@ export const actionErrorsText = defineText('actionErrors', {
   'no-group': 'There is no group yet.',
   'no-spares': 'The spare nodes did not start. They need the server and, the first time, the host’s tab.',
   'group-too-small': 'This group is too small for that situation. Send it to every table instead.',
+  'rules-locked': 'The teacher has locked the rules, and that run would have different ones.',
   'group-full': 'That group is full. Choose another.',
   conflict: 'Another member of the group did that first.',
   'not-in-room': 'This tab is not in a room.',

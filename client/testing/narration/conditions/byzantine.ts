@@ -79,6 +79,8 @@ export const violationConditions: Conditions<ViolationClaims> = {
   'were-byzantine': [each(({ wasByzantine }) => wasByzantine), isTolerance],
   accused: ({ count }, real) =>
     count > 0 && count <= real.nodes.filter(({ wasByzantine }) => wasByzantine).length,
+  // The fuzzers keep the standard rules.
+  'unsafe-rules': unexpected,
   'program-problem': unexpected,
   'program-explanation': unexpected,
 };

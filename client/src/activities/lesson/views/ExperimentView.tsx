@@ -10,6 +10,7 @@ import { hasNode } from '../node-set.js';
 import { markUpExampleValues } from '../step-text.js';
 import { playerText } from '../text.js';
 import { ColouredSentence } from './StepView.js';
+import '../../../ui/styles/rule-switch.css';
 import './experiment.css';
 
 export type ExperimentControls = {

@@ -9,6 +9,7 @@ import { SettingsButton } from '../../lobby/StartPanel.js';
 import { leaveSetup, startActivity } from '../actions.js';
 import { describeActivity, getAssignedSituation, listLabActivities } from '../activity.js';
 import { LabHint } from '../LabHint.js';
+import { openClassRules } from '../rules/ClassRulesDialog.js';
 import { editSituation } from '../situation/actions.js';
 import { groupLobbyText } from '../text.js';
 import { chooseActivity, getChosenActivity } from './chosen-activity.js';
@@ -47,6 +48,7 @@ export function ActivityPanel({ work }: Props) {
         <div class="buttons">
           <ActionButton action={leaveSetup} />
           <ActionButton action={{ ...editSituation, kind: () => 'quiet' }} />
+          <ActionButton action={{ ...openClassRules(chosen), kind: () => 'quiet' }} />
           <SettingsButton />
         </div>
       ) : (

@@ -7,6 +7,7 @@ import { createBlankCell, createValueCell, unknownValue } from '../../../protoco
 import { labelsText } from '../../../protocols/common/text.js';
 import { containDirection } from '../../../ui/text/direction.js';
 import { unknownLog } from '../../../workbench/picture/use-picture.js';
+import { RulesNotice } from '../../../workbench/rules/RulesNotice.js';
 import { groupResultsText } from '../text.js';
 import type { NamedLogs } from './group-logs.js';
 
@@ -14,7 +15,7 @@ import type { NamedLogs } from './group-logs.js';
 const maxSpoken = 16;
 
 /** Draws one group's logs. A report has no commands for a log's entries, so these take their terms' colours. */
-export function LogsView({ logs: { protocol, rows: given } }: { readonly logs: NamedLogs }) {
+export function LogsView({ logs: { protocol, rows: given, rules } }: { readonly logs: NamedLogs }) {
   const rows = given.map(({ name, isLeader, isDown, state }) => ({
     ...(state === null ? unknownLog : toLog(state, protocol)),
     name: `${isLeader ? '♛ ' : ''}${containDirection(name)}`,
@@ -34,6 +35,7 @@ export function LogsView({ logs: { protocol, rows: given } }: { readonly logs: N
   // Directly in a card, the panel would stretch to the height of the tallest card.
   return (
     <div>
+      <RulesNotice rules={rules} />
       <PanelView panel={panel} description={describeLogRows(spoken, first)} />
     </div>
   );

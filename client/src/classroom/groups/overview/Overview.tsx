@@ -1,4 +1,3 @@
-import type { Situation } from '@quorate/runtime/situation';
 import { getCurrentRound } from '../../../api/labs.js';
 import type { GroupActivity, GroupAssignment, GroupInfo } from '../../../api/types.js';
 import { getProtocolName } from '../../../protocols/registry.js';
@@ -6,6 +5,8 @@ import { QrCode } from '../../../ui/QrCode.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { joinUserTexts } from '../../../ui/text/direction.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
+import { RulesNotice } from '../../../workbench/rules/RulesNotice.js';
+import { rulesText } from '../../../workbench/rules/text.js';
 import { type Stores, useRoom, useStores } from '../../../workbench/stores/index.js';
 import { getGroups, getRoomInfo, getTabs } from '../../../workbench/stores/room.js';
 import { groupText } from '../../../workbench/stores/text.js';
@@ -20,6 +21,7 @@ import { LabHint } from '../LabHint.js';
 import { nameLogs, readGroupLogs } from '../logs/group-logs.js';
 import { LogsView } from '../logs/LogsView.js';
 import { findTabName, listUnseated } from '../members.js';
+import { openClassRules } from '../rules/ClassRulesDialog.js';
 import { AnswerButton } from '../situation/AnswerButton.js';
 import { editSituation } from '../situation/actions.js';
 import { SituationSlide } from '../situation/SituationSlide.js';
@@ -69,6 +71,7 @@ export function Overview({ assignment }: { readonly assignment: GroupAssignment 
       ? text.kinds[activity.kind]
       : classSituationText.value.caption(getProtocolName(situation.protocol)),
     groupsText.value.groupCount(rows.length),
+    ...(activity.kind === 'protocol' && activity.locksRules ? [rulesText.value.lockedInShort] : []),
     ...(assignment.paused ? [groupStatusText.value.paused] : []),
     ...(stuckCount > 0 ? [groupStatusText.value.needHelp(stuckCount)] : []),
   ];
@@ -78,7 +81,7 @@ export function Overview({ assignment }: { readonly assignment: GroupAssignment 
     <ClassPage
       caption={caption.join(' · ')}
       title={redact(situation ? getSituationQuestion(situation) : describeActivity(activity).title)}
-      controls={<Controls situation={situation} />}
+      controls={<Controls activity={activity} />}
     >
       <ul class={showsLogs ? 'group-clusters' : `group-rows ${density}`} aria-label={text.allGroups}>
         {rows.map((row) => (
@@ -91,11 +94,13 @@ export function Overview({ assignment }: { readonly assignment: GroupAssignment 
   );
 }
 
-function Controls({ situation }: { readonly situation: Situation | undefined }) {
+function Controls({ activity }: { readonly activity: GroupActivity }) {
+  const situation = getAssignedSituation(activity);
   return (
     <>
       <ActionButton action={toggleAllPaused} />
       <ActionButton action={editSituation} />
+      <ActionButton action={openClassRules(activity)} />
       {situation !== undefined && <AnswerButton situation={situation} />}
       <ActionButton action={compareResults} />
     </>
@@ -179,6 +184,7 @@ function GroupRow({
       <div class="group-status">
         <p>{status.headline}</p> {status.detail !== '' && <p>{status.detail}</p>}{' '}
         {status.remedy !== undefined && <p>→ {status.remedy}</p>}
+        {logs === null && <RulesNotice rules={report?.run?.rules} />}
       </div>
     </li>
   );

@@ -1,6 +1,7 @@
 import type { GroupInfo } from '../../../api/types.js';
 import type { RoomSignals } from '../../../room/index.js';
 import { stripMarkup } from '../../../ui/text/sentence.js';
+import { describeRules } from '../../../workbench/rules/describe-rules.js';
 import { type ClassInfo, findOrAppend, followRoom, omitLogs, updateRecord } from '../../record/record.js';
 import { describeActivity, getAssignedSituation } from '../activity.js';
 import { describeLogs, type GroupLogs, nameLogs, readGroupLogs } from '../logs/group-logs.js';
@@ -27,7 +28,9 @@ function readClusters({ code, groupWork }: ClassInfo, groups: readonly GroupInfo
     if (logs === null || encoded.length > maxLogsLength) return [];
     const nameless = nameLogs({ ...logs, spares: [] }, situation, () => undefined);
     const isAtStart = situation !== undefined && report?.run?.paused === true && !hasResult(logs);
-    return { group, outcome: stripMarkup(describeLogs(nameless, isTyped)), logs: encoded, isAtStart };
+    const result = stripMarkup(describeLogs(nameless, isTyped));
+    const outcome = logs.rules ? `${result} · ${describeRules(logs.rules).text}` : result;
+    return { group, outcome, logs: encoded, isAtStart };
   });
   if (clusters.length === 0) return null;
   const seats = groups.flatMap(({ number, members }) => members.map((node) => ({ node, group: number })));

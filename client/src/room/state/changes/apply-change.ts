@@ -32,6 +32,7 @@ import {
   updateRun,
   upsertRun,
 } from '../document/document.js';
+import { breaksRuleLock } from '../document/locked-rules.js';
 import { isPollAcceptingAnswers } from '../document/poll.js';
 import { hasPrivilegedSpare, type RoomDocumentVersion } from '../document/signed.js';
 import { catchQuorateError } from '../done-callback.js';
@@ -191,6 +192,8 @@ function startRun(document: RoomDocument, change: ChangeOf<'start'>, startedBy: 
   const runs = change.replaces === true ? stopRuns(document.runs) : document.runs;
   assertNothingRunning({ ...document, runs });
   const parsed = run.protocol === 'custom' ? run : parseNewRun(run);
+  if (breaksRuleLock(document.groupWork?.assignment?.activity, parsed))
+    throw new QuorateError('rules-locked', 'The host has locked the rules, and this run has different ones.');
   // The nodes of a stopped run may have deleted their state, and never rejoin it then.
   if (run.running && document.runs.some(({ id, running }) => id === run.id && !running))
     throw new QuorateError('not-running', 'That run has ended. Start a new one: quorate.start().');

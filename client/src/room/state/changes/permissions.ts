@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/protocols/core';
+import { type NodeId, noRuleChanges } from '@quorate/protocols/core';
 import type { Situation } from '@quorate/runtime/situation';
 import { QuorateError } from '../../../api/error.js';
 import { mayStudentsType } from '../../../api/free-text.js';
@@ -58,9 +58,12 @@ export function checkControlPermission(version: RoomDocumentVersion | null, node
 export function mayStudentStartSituation(document: RoomDocument, situation: Situation): boolean {
   const activity = document.groupWork?.assignment?.activity;
   const known = [document.runs.at(-1)?.situation, activity?.kind === 'protocol' && activity.situation];
-  return (
-    mayStudentsType(document) || known.some((each) => JSON.stringify(each) === JSON.stringify(situation))
-  );
+  return mayStudentsType(document) || known.some((each) => each && isSameApartFromRules(each, situation));
+}
+
+export function isSameApartFromRules(one: Situation, other: Situation): boolean {
+  const encode = (situation: Situation): string => JSON.stringify({ ...situation, ...noRuleChanges });
+  return encode(one) === encode(other);
 }
 
 /** Returns the nodes that may control the cluster, or null if all nodes may. */

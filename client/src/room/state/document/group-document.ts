@@ -15,6 +15,7 @@ import { type RoomDocument, RoomDocumentSchema, type RunEntry } from './document
 import { GroupAnswerSchema, GroupNumberSchema } from './group-work.js';
 import { LabProgressSchema, mergeResults, RoundResultsSchema, toOutcomes } from './lab.js';
 import { GroupLessonSchema, maxScenes } from './lesson.js';
+import { breaksRuleLock } from './locked-rules.js';
 import {
   type AuthoredRecord,
   listFinishedExperiments,
@@ -186,9 +187,12 @@ export function combineDocuments(
 ): RoomDocument {
   const { number, version, changes, speed, poll } = group;
   const members = room.groupWork?.groups.find((each) => each.number === number)?.members ?? [];
+  const activity = room.groupWork?.assignment?.activity;
   const runs = group.runs
     .filter(({ id }) => id.startsWith(getRunIdPrefix(number)))
-    .map((run) => withAssignedProgram(run, room.groupWork?.assignment?.activity));
+    .map((run) => withAssignedProgram(run, activity))
+    // A modified tab can sign any run, so each member applies the lock for itself.
+    .map((run) => (breaksRuleLock(activity, run) ? { ...run, running: false } : run));
   const lesson = resolveLessonProgress(group.lesson, room.groupWork?.assignment);
   const lab = resolveLabProgress(room, group, records);
   // The teacher's move to an earlier step opens its question again.

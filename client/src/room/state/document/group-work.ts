@@ -1,4 +1,4 @@
-import { CounterSchema } from '@quorate/protocols/core';
+import { CounterSchema, maxVoters } from '@quorate/protocols/core';
 import { SituationSchema } from '@quorate/runtime/situation';
 import { NodeIdSchema, signalingLimits } from '@quorate/runtime/wire';
 import * as v from 'valibot';
@@ -53,6 +53,8 @@ export const GroupActivitySchema = v.variant('kind', [
     protocol: NameSchema,
     options: v.optional(v.unknown()),
     situation: v.exactOptional(SituationSchema),
+    voterCount: v.exactOptional(oneUpTo(maxVoters)),
+    locksRules: v.exactOptional(v.boolean()),
   }),
 ]);
 

@@ -16,9 +16,21 @@ export function countSpares(protocol: string, people: number): number {
   return people < fewest ? filledClusterSize - people : 0;
 }
 
-/** Returns the number of spare nodes with which all groups can play an activity's situation, or 0 if it has none. */
+/** Returns the number of voters at a table of this many people, with its spare nodes. */
+export function countUsualVoters(protocol: string, people: number): number {
+  return people + countSpares(protocol, people);
+}
+
+/** Returns the number of voters that an activity's situation or changed quorum gives every group, if it has either. */
+export function getAssignedVoterCount(activity: GroupActivity | undefined): number | undefined {
+  return activity?.kind === 'protocol'
+    ? (activity.situation?.nodes.length ?? activity.voterCount)
+    : undefined;
+}
+
+/** Returns the number of spare nodes with which all groups have the assigned number of voters, or 0 if there is none. */
 export function countAssignedSpares(groups: readonly Group[], activity: GroupActivity): number {
-  const lines = (activity.kind === 'protocol' && activity.situation?.nodes.length) || 0;
+  const lines = getAssignedVoterCount(activity) ?? 0;
   return groups.reduce((sum, { members }) => sum + Math.max(0, lines - members.length), 0);
 }
 

@@ -1,4 +1,4 @@
-import { type AnyProtocolManifest, parsePublicOptions } from '@quorate/protocols/core';
+import { type AnyProtocolManifest, hasChangedQuorum, parsePublicOptions } from '@quorate/protocols/core';
 import { getSituationOptions, type Situation } from '@quorate/runtime/situation';
 import { QuorateError } from '../../../api/error.js';
 import { checkProtocolOptions, requireProtocol } from '../../../api/validation.js';
@@ -7,6 +7,7 @@ import {
   catchQuorateError,
   countSpares,
   type DoneCallback,
+  getAssignedVoterCount,
   getRunIdPrefix,
   type RoomDocument,
   type RunEntry,
@@ -23,20 +24,23 @@ function generateRunId({ document, page }: Room, protocol: string): string {
 }
 
 /** What a group's new run differs in from the assigned activity. A situation determines the protocol and the options. */
-type RunChoice = Partial<Pick<RunEntry, 'protocol' | 'options' | 'situation' | 'turnover'>>;
+type RunChoice = Partial<Pick<RunEntry, 'protocol' | 'options' | 'situation' | 'turnover'>> & {
+  /** The number of voters for which the options' changed quorum is meant. The default is the activity's. */
+  readonly voterCount?: number;
+};
 
 /** Returns the choice that starts a run again for a table that has changed. */
 export function repeatRun(
-  { protocol, options, situation }: RunEntry,
+  { protocol, options, situation, voters }: RunEntry,
   turnover: NonNullable<RunEntry['turnover']>,
 ): RunChoice {
-  return { protocol, options, turnover, ...(situation && { situation }) };
+  return { protocol, options, turnover, voterCount: voters.length, ...(situation && { situation }) };
 }
 
 /**
  * Replaces the run of this tab's group, by default with the latest run's situation, or else with the assigned activity.
- * Outside a situation, every member is a voter, even an absent one. If they are too few to tolerate a fault, one of them
- * adds spare nodes. Throws if `choice` is invalid.
+ * Without a situation or a changed quorum, every member is a voter, even an absent one. If they are too few to tolerate a
+ * fault, one of them adds spare nodes. Throws if `choice` is invalid.
  *
  * A run that nobody has requested passes `isStillDue`, because the group keeps working while the spares start.
  */
@@ -67,7 +71,7 @@ export function startGroupRun(
     choice.protocol === undefined ? (document.runs.at(-1)?.situation ?? activity.situation) : undefined;
   const situation = choice.situation ?? usual;
   if (situation !== undefined)
-    return gatherPlayers(room, situation, (players) =>
+    return gatherPlayers(room, situation.nodes, (players) =>
       players instanceof QuorateError
         ? done(players)
         : start((latest) => buildSituationRun(room, latest, situation, players)),
@@ -75,13 +79,23 @@ export function startGroupRun(
   // A program always comes from the host's assignment.
   const wanted = choice.protocol === undefined || choice.protocol === 'custom' ? activity : choice;
   const protocol = requireProtocol(wanted.protocol);
+  const { options } = wanted;
+  const voterCount = choice.voterCount ?? getAssignedVoterCount(activity);
+  if (hasChangedQuorum(options) && voterCount !== undefined) {
+    const lines = Array.from({ length: voterCount }, () => ({ isCrashed: false }));
+    return gatherPlayers(room, lines, (voters) =>
+      voters instanceof QuorateError
+        ? done(voters)
+        : start((latest) => buildNewRunEntry(room, latest, protocol, { voters, options })),
+    );
+  }
   // The first voter is PBFT's first primary, which should be up.
   const people = listPeople(room).sort((a, b) => Number(room.isUp(b)) - Number(room.isUp(a)));
   const holder = chooseHolder(room, people);
   const count = countSpares(protocol.name, people.length);
   const build = (latest: RoomDocument): RunEntry => {
     const voters = [...people, ...listLinkedSpares(room, holder, count)];
-    return buildNewRunEntry(room, latest, protocol, { voters, options: wanted.options });
+    return buildNewRunEntry(room, latest, protocol, { voters, options });
   };
   if (count === 0) return start(build);
   requestSpares(room, [{ holder, count }], (error) => {

@@ -1,5 +1,4 @@
 import type { NodeId } from '@quorate/protocols/core';
-import type { Situation } from '@quorate/runtime/situation';
 import { QuorateError } from '../../../api/error.js';
 import type { Room } from '../../room.js';
 import { listSigners, listSpares } from '../../state/index.js';
@@ -7,6 +6,8 @@ import { countSpareSlots } from '../spares/registration.js';
 import { listLinkedSpares, requestSpares, type SpareShare } from '../spares/request-spares.js';
 import { isAtTable, listPeople } from './table-voters.js';
 
+/** The nodes of a situation, or the voters of a run with a changed quorum. */
+type Lines = readonly { readonly isCrashed: boolean }[];
 type Candidates = { readonly people: readonly NodeId[]; readonly holders: readonly NodeId[] };
 
 /**
@@ -15,11 +16,11 @@ type Candidates = { readonly people: readonly NodeId[]; readonly holders: readon
  */
 export function gatherPlayers(
   room: Room,
-  situation: Situation,
+  lines: Lines,
   done: (players: NodeId[] | QuorateError) => void,
 ): void {
   const { people, holders } = room.document?.group ? listAtTable(room) : listInRoom(room);
-  const shares = shareSpares(holders, situation.nodes.length - people.length);
+  const shares = shareSpares(holders, lines.length - people.length);
   if (room.document?.group && shares.some(({ holder, count }) => count > countSpareSlots(room, holder)))
     return done(new QuorateError('group-too-small', 'Assign this situation, or let students type.'));
   const finish = (error: QuorateError | null): void => {
@@ -28,7 +29,7 @@ export function gatherPlayers(
     const spares = listSpares(room.document, holders).flatMap(({ node }) =>
       linked.includes(node) ? node : [],
     );
-    done(error ?? assignLines(situation, [...people, ...spares]));
+    done(error ?? assignLines(lines, [...people, ...spares]));
   };
   if (shares.length === 0) finish(null);
   else requestSpares(room, shares, finish);
@@ -62,12 +63,9 @@ function shareSpares(holders: readonly NodeId[], total: number): SpareShare[] {
     .filter(({ count }) => count > 0);
 }
 
-function assignLines({ nodes }: Situation, candidates: readonly NodeId[]): NodeId[] | QuorateError {
+function assignLines(nodes: Lines, candidates: readonly NodeId[]): NodeId[] | QuorateError {
   if (candidates.length < nodes.length)
-    return new QuorateError(
-      'no-spares',
-      `This situation needs ${nodes.length} nodes, and too few are present.`,
-    );
+    return new QuorateError('no-spares', `This run needs ${nodes.length} nodes, and too few are present.`);
   const byPriority = nodes.toSorted((a, b) => Number(a.isCrashed) - Number(b.isCrashed));
   return nodes.flatMap((node) => candidates[byPriority.indexOf(node)] ?? []);
 }

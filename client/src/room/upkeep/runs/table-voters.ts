@@ -1,13 +1,21 @@
-import { allowsReconfiguration, type NodeId } from '@quorate/protocols/core';
+import { hasChangedQuorum, type NodeId } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import type { Room } from '../../room.js';
 import { isFreeCluster, listSpares, type RunEntry } from '../../state/index.js';
 
 /* Who votes in a group's free cluster: every member, present or not, and as many spare nodes as those lack. */
 
-/** Returns whether a run's voters can follow the table. They are fixed in a situation, by a quorum size, and without membership changes. */
-export function canChangeVoters({ protocol, options, situation }: RunEntry): boolean {
-  return situation === undefined && allowsReconfiguration(findManifest(protocol), options);
+/**
+ * Returns whether a run and its repetitions keep their number of voters, so that an arrival is only a client. A situation
+ * has that many lines, and a changed quorum could become unsafe or impossible with any other number.
+ */
+export function hasFixedSize({ situation, options }: RunEntry): boolean {
+  return situation !== undefined || hasChangedQuorum(options);
+}
+
+/** Returns whether a run's voters can follow the table without a new run. */
+export function canChangeVoters(run: RunEntry): boolean {
+  return !hasFixedSize(run) && findManifest(run.protocol)?.voters.canChange === true;
 }
 
 /** Returns whether a member's page answers this one. The server's list alone also names a phone that has locked. */
@@ -35,7 +43,7 @@ export function listPeople(room: Room): NodeId[] {
 
 /** Returns the people who are present and are not among `servers`, in a free cluster that will add them. */
 export function listNewcomers(room: Room, servers: readonly NodeId[]): NodeId[] {
-  if (!isFreeCluster(room.document) || room.runInView?.situation) return [];
+  if (!isFreeCluster(room.document) || (room.runInView && hasFixedSize(room.runInView))) return [];
   return listPeople(room).filter((node) => !servers.includes(node) && isAtTable(room, node));
 }
 

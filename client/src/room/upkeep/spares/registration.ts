@@ -11,6 +11,7 @@ import {
   type DoneCallback,
   filledClusterSize,
   findSpare,
+  getAssignedVoterCount,
   listSpares,
   mayRevokeKey,
   type RoomDocument,
@@ -39,11 +40,14 @@ export function countSpareSlots({ document, admission }: Room, holder: NodeId): 
   return document && mayPlaySituation(document) ? spareNames.length : filledClusterSize - 1;
 }
 
-/** Returns whether the groups have a situation, or their students could start one. */
+/** Returns whether the groups have a situation or a given number of voters, or their students could start a situation. */
 function mayPlaySituation(document: RoomDocument): boolean {
   const activity = document.groupWork?.assignment?.activity;
   if (activity?.kind !== 'protocol') return false;
-  return mayStudentsType(document) || (activity.situation ?? document.runs.at(-1)?.situation) !== undefined;
+  return (
+    mayStudentsType(document) ||
+    (getAssignedVoterCount(activity) ?? document.runs.at(-1)?.situation) !== undefined
+  );
 }
 
 /**

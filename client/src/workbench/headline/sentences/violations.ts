@@ -1,6 +1,7 @@
 import type { ClaimFields, ViolationClaims } from '../../../protocols/claim.js';
 import { describeProblem } from '../../../protocols/custom/problem.js';
 import { joinSentences } from '../../../ui/text/sentence.js';
+import { describeUnsafeRules } from '../../rules/describe-rules.js';
 import { describeFirstConflict, summarizeViolation } from '../../safety/describe-violation.js';
 import { safetyText } from '../../safety/text.js';
 import type { Sentences, Voice } from './sentences.js';
@@ -34,6 +35,7 @@ export const violationSentences: Sentences<ViolationClaims> = {
     safetyText.value.violation.byzantine(claim.nodes, describeLimit(claim, voice)),
   accused: ({ count, isSigned }) =>
     `${safetyText.value.accused[isSigned ? 'signed' : 'unsigned'](null, count)}.`,
+  'unsafe-rules': ({ rules }) => describeUnsafeRules(rules),
   'program-problem': ({ problem }) => describeProblem(problem, []).text,
   'program-explanation': ({ problem }, { status, nameOf }) =>
     describeProblem(problem, status.voters.map(nameOf)).why,
