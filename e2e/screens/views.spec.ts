@@ -155,7 +155,7 @@ test('the Space key pauses the run, unless a text field or a keyboard-focused bu
   await showRoom(page);
   await page.keyboard.press('Tab');
   await page.getByRole('button', { name: '← Cluster' }).press(' ');
-  await getActionBar(page).getByRole('button', { name: 'Restart' }).click();
+  await getActionBar(page).getByRole('button', { name: 'Restart', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Type your own…' })).toBeEnabled();
   await expect(jun).toBeVisible();
   await page.keyboard.press('c');

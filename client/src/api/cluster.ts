@@ -174,6 +174,8 @@ export type SafetyReport = InvariantReport & {
   /** The number of Byzantine nodes that the protocol tolerates with this number of voters. */
   readonly byzantineTolerated: number;
   readonly excluded: readonly string[];
+  /** The servers that have been restarted with an empty disk in this run. Their reports still count. */
+  readonly lostDisks: readonly string[];
   /** The safety rules that the run has switched off with the option `unsafeDisabledRules`. */
   readonly disabledRules: readonly SafetyRule[];
 };

@@ -120,7 +120,7 @@ export const stepErrorMessages = {
   crashed: 'This node has crashed.',
   'not-paused': 'The run is not paused. Pause it first.',
   'not-pending': 'That message or timer is no longer pending at the node.',
-  'not-first': 'An earlier message from the same sender must be delivered first, because channels are FIFO.',
+  'not-first': 'This protocol assumes FIFO links. Deliver the earlier message from the same sender first.',
 } as const;
 
 /** Returns the result bytes of a successful request, or a `QuorateError` for a failed one. */

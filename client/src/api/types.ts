@@ -77,6 +77,11 @@ export type CrashOptions = {
   readonly flush?: boolean;
 };
 
+export type RestartOptions = {
+  /** Erases the node's data of the current run first, and crashes the node if it is up. It remains a voter. */
+  readonly emptyDisk?: boolean;
+};
+
 /**
  * Options for `start`. `voters` defaults to the first nine present tabs, in the order in which they joined.
  */
@@ -255,7 +260,7 @@ export interface RunControlApi {
   /** Crashes a node, by default this tab's. The host and co-hosts can crash any node. */
   crash(node?: string, options?: CrashOptions): Promise<void>;
   /** Restarts a crashed node from its disk, by default this tab's. */
-  restart(node?: string): Promise<void>;
+  restart(node?: string, options?: RestartOptions): Promise<void>;
   /**
    * Shows everyone in the room that a node is Byzantine, until the run ends. Allowed for the host, co-hosts
    * and the node's own tab.

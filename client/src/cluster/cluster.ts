@@ -172,6 +172,11 @@ export function toleratesByzantine({ status }: Cluster): boolean {
   return findManifest(status.value.protocol ?? '')?.faultModel.maxByzantineNodes !== undefined;
 }
 
+/** Whether the running protocol assumes FIFO links, so that no message may overtake another. */
+export function assumesOrderedLinks({ status }: Cluster): boolean {
+  return findManifest(status.value.protocol ?? '')?.faultModel.assumesOrderedLinks === true;
+}
+
 /** Whether the run supports changing its voters and leader. */
 export function supportsReconfiguration({ status }: Cluster): boolean {
   return allowsReconfiguration(findManifest(status.value.protocol ?? ''), status.value.options);

@@ -94,7 +94,11 @@ function finalStatus(
 
 function checkSafety(recorded: RecordedRun, events: readonly TraceEvent[]): SafetyReport | null {
   if (findManifest(recorded.protocol) === null) return null;
-  return new SafetyMonitor({ ...recorded, id: recorded.run }, events).verdict(recorded.byzantineNodes);
+  return new SafetyMonitor({ ...recorded, id: recorded.run }, events).verdict(
+    recorded.byzantineNodes,
+    [],
+    recorded.lostDisks,
+  );
 }
 
 /** Every node is listed as present, even one that left before the recording ended. */

@@ -88,6 +88,7 @@ export type ClusterClaims = {
   unresponsive: 'nodes';
   left: 'nodes';
   restarted: 'nodes';
+  'disk-lost': 'nodes';
   back: 'nodes';
   isolated: 'nodes';
   partitions: 'count';
@@ -322,6 +323,10 @@ export type ViolationClaims = {
   'voted-for-both': 'nodes' | 'needed' | 'of' | 'tolerated';
   lied: 'nodes' | 'of' | 'tolerated';
   'were-byzantine': 'nodes' | 'of' | 'tolerated';
+  /** How the protocol's fault model regards the lost disks of `nodes`. */
+  'disk-fault': 'nodes' | 'of' | 'tolerated';
+  /** Names lost disks as the cause of a violation. */
+  'lost-disks': 'nodes' | 'of' | 'tolerated';
   accused: 'count' | 'isSigned';
   'unsafe-rules': 'rules';
   'program-problem': 'problem';

@@ -148,6 +148,7 @@ export const eventLog: typeof eventLogText.value = {
     crashed: (me) => `${appendKoreanParticle(me, '이/가')} 다운되었습니다. 디스크는 그대로 남습니다.`,
     started: (me) => `${appendKoreanParticle(me, '이/가')} 빈 디스크로 시작했습니다.`,
     restarted: (me) => `${appendKoreanParticle(me, '이/가')} 재시작해 디스크에서 상태를 복구했습니다.`,
+    'disk-lost': (me) => `${appendKoreanParticle(me, '이/가')} 디스크를 잃고 빈 디스크로 재시작했습니다.`,
     stopped: (me) => `${appendKoreanParticle(me, '이/가')} 종료되었습니다.`,
     forged: () => '어떤 노드가 서명이 위조된 메시지를 버렸습니다.',
     'snapshot:taken': (me, d) =>
@@ -165,6 +166,7 @@ export const messagesPanel: typeof messagesText.value = {
   title: '메시지',
   diagram: '하트비트를 제외한 노드 사이의 최근 메시지. 시간은 오른쪽으로 흐릅니다',
   restarted: '재시작',
+  diskLost: '빈 디스크',
   selected: '이 이벤트',
   pages: { earlier: '이전', later: '다음' },
   someNodes: (shown, all) => `노드 ${all}개 중 ${shown}개 사이의 메시지`,

@@ -67,6 +67,7 @@ const HeaderSchema = v.object({
   ),
   names: v.record(name, name),
   byzantineNodes: nodes,
+  lostDisks: v.optional(nodes),
   hiddenWords: v.pipe(v.array(text), v.maxLength(256)),
   failure: v.nullable(v.object({ invariant: name, description: text, reason: text, atMs: v.nullable(ms) })),
 });

@@ -44,6 +44,8 @@ export type RecordedRun = {
   readonly failure: RecordedFailure | null;
   /** The Byzantine nodes, whose trace events are ignored when checking invariants. */
   readonly byzantineNodes: readonly NodeId[];
+  /** The servers that were restarted with an empty disk, possibly before the first event. */
+  readonly lostDisks?: readonly NodeId[] | undefined;
   /** All events, in chronological order. */
   readonly events: readonly (TraceEvent | PresenceEvent)[];
 };

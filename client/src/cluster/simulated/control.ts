@@ -58,7 +58,8 @@ export function createControl(simulation: Simulation): ClusterControl {
     startSituation: async (situation) => void simulation.startSituation(situation),
     stop: (run) => perform({ type: 'stop' }, run),
     crash: (node = simulation.self) => perform({ type: 'crash', node }),
-    restart: (node = simulation.self) => perform({ type: 'restart', node }),
+    restart: (node = simulation.self, options) =>
+      perform({ type: options?.emptyDisk === true ? 'restartWithEmptyDisk' : 'restart', node }),
     reveal: (node, run) => perform({ type: 'reveal', node }, run),
     clearFaults: (run) => perform({ type: 'clearFaults' }, run),
     pause: (run) => perform({ type: 'pause' }, run),

@@ -36,6 +36,8 @@ const NamesSchema = v.pipe(
 const SavedRunSchema = v.object({
   ...BranchSchema.entries,
   format: FormatSchema,
+  /** Absent from the links of versions in which a step could not make a message overtake another. */
+  mayOvertake: v.optional(v.boolean(), false),
   setup: v.object({
     run: v.pipe(v.string(), v.maxLength(64)),
     protocol: v.string(),
@@ -58,7 +60,8 @@ export function truncateBranch({ actions, nowMs }: Branch): Branch {
 /** Encodes a run, up to `maxSavedDurationMs`, as compressed, URL-safe Base64. */
 export function encodeSavedRun({ setup, branch }: SavedRun): string {
   const format = (setup.names ?? setup.situation) === undefined ? plainFormatVersion : formatVersion;
-  const value = { format, setup, ...truncateBranch(branch) };
+  const mayOvertake = branch.actions.some(({ action }) => action.type === 'step' && !action.keepsOrder);
+  const value = { format, setup, ...truncateBranch(branch), ...(mayOvertake && { mayOvertake }) };
   return base64urlnopad.encode(deflate(encodeValue(value)));
 }
 
@@ -66,7 +69,12 @@ export function encodeSavedRun({ setup, branch }: SavedRun): string {
 export function decodeSavedRun(encoded: string): SavedRun | null {
   const read = v.safeParse(SavedRunSchema, decodePayload(encoded), { abortEarly: true });
   if (!read.success) return null;
-  const { setup, actions, nowMs } = read.output;
+  const { setup, nowMs, mayOvertake } = read.output;
+  // In a branch that omits one step, a later step on the same link had no effect.
+  const actions = read.output.actions.map(({ atMs, action }) => ({
+    atMs,
+    action: action.type === 'step' && !mayOvertake ? { ...action, keepsOrder: true } : action,
+  }));
   return { setup, branch: { actions, nowMs } };
 }
 

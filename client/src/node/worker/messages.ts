@@ -23,7 +23,7 @@ import type { DataChannelLike } from './worker-channels.js';
  * The configuration of a run as sent to the node worker. The protocol is given by name, because functions
  * cannot be posted to a worker.
  */
-export type RunConfig = Pick<RunSpec, 'situation' | 'isRestarted'> & {
+export type RunConfig = Pick<RunSpec, 'situation' | 'isRestarted' | 'diskLosses'> & {
   readonly run: RunId;
   readonly protocol: string;
   readonly voters: readonly NodeId[];

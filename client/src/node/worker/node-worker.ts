@@ -255,10 +255,8 @@ export class NodeWorker {
   }
 
   /** Starts a run. Other commands are queued until it has started. */
-  #start(
-    { run, protocol, voters, options, instances, faults, breakpoints, situation, isRestarted }: RunConfig,
-    node: NodeState,
-  ): void {
+  #start({ protocol, options, faults, breakpoints, ...spec }: RunConfig, node: NodeState): void {
+    const { run, voters } = spec;
     const { registry, runtime, ended } = node;
     if (ended.has(run)) return;
     this.#newestRun = run;
@@ -274,18 +272,7 @@ export class NodeWorker {
     };
     const begin = (loaded: AnyProtocol): void => {
       this.#network.awaitLinks(peers);
-      runtime.startRun(
-        {
-          run,
-          protocol: loaded,
-          voters,
-          options: loaded.parseOptions(options),
-          instances,
-          situation,
-          isRestarted,
-        },
-        ready,
-      );
+      runtime.startRun({ ...spec, protocol: loaded, options: loaded.parseOptions(options) }, ready);
       runtime.setByzantine(run, this.#byzantineSpecs.get(run) ?? null);
       runtime.setFaults(run, faults);
       runtime.setBreakpoints(run, breakpoints);

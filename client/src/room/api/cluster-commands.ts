@@ -9,6 +9,7 @@ import type {
   LessonProgress,
   ManualStepRequest,
   QuorateErrorCode,
+  RestartOptions,
   SituationStartOptions,
   StartOptions,
   StudentPermissions,
@@ -159,12 +160,14 @@ export class ClusterCommands {
     await sendNodeCommand(room, node ?? room.self, 'crash');
   }
 
-  async restart(node?: string): Promise<void> {
+  async restart(node?: string, options?: RestartOptions): Promise<void> {
     const room = this.#preconditions.requireRoom();
     const spare = findSpare(room.document, node ?? '');
     // A spare whose own tab has closed returns to its holder's.
-    if (spare && !room.isResponding(spare.node)) await this.provideSpares(spare.slot + 1, spare.holder);
-    else await sendNodeCommand(room, node ?? room.self, 'restart');
+    const isClosed = spare && !room.isResponding(spare.node);
+    if (isClosed) await this.provideSpares(spare.slot + 1, spare.holder);
+    if (options?.emptyDisk === true) await sendNodeCommand(room, node ?? room.self, 'restartWithEmptyDisk');
+    else if (!isClosed) await sendNodeCommand(room, node ?? room.self, 'restart');
   }
 
   async reveal(node: string, runId?: string): Promise<void> {

@@ -6,6 +6,7 @@ export { NodeMonitor } from './nodes/node-monitor.js';
 export {
   emptyNodeTable,
   findCurrentState,
+  isDiskLoss,
   isDown,
   isLater,
   type KnownNode,

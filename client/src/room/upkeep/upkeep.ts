@@ -68,7 +68,7 @@ export function startUpkeep(room: Room): Upkeep {
     const revealed = run.revealed.map(({ node }) => node);
     const proved = evidence.provenByzantineNodes(run.id);
     const removed = listDistrusted(room.document).filter((node) => nodeRunsServer(run, node));
-    return safety.verdict([...new Set([...proved, ...revealed])], removed);
+    return safety.verdict([...new Set([...proved, ...revealed])], removed, room.presence.listLostDisks(run));
   };
   announceViolations(room, getVerdict);
   const watchdog = new QuorumWatchdog(room.page.scheduler, () =>

@@ -8,7 +8,7 @@ import { Menu } from '../../ui/Menu.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Slot } from '../feature.js';
 import { findWaitingCommand } from '../headline/own-command.js';
-import { crashOrRestart, cutOrRestoreLinks } from '../inspector/actions.js';
+import { crashOrRestart, cutOrRestoreLinks, restartWithEmptyDisk } from '../inspector/actions.js';
 import { useClusterMembers } from '../members.js';
 import { StartingMembers } from '../picture/use-picture.js';
 import { timeOut } from '../situation/actions.js';
@@ -133,11 +133,13 @@ function OwnFaultButtons({ lastButton }: Props) {
     );
   // A phone has space for three buttons, and the node's own menu also has the Byzantine behaviours.
   const offersTimeout = isActionAvailable(timeOut(member), stores);
+  // That menu can cut a crashed node's links too. A lab's goals assume that disks survive.
+  const offersEmptyDisk = lastButton === undefined && isActionAvailable(restartWithEmptyDisk(member), stores);
   return (
     <div class="own-faults">
       <ActionButton action={timeOut(member)} />
       <ActionButton action={crashOrRestart(member)} />
-      <ActionButton action={cutOrRestoreLinks(member)} />
+      <ActionButton action={(offersEmptyDisk ? restartWithEmptyDisk : cutOrRestoreLinks)(member)} />
       {!offersTimeout && (lastButton ?? <Slot name="ownFault" props={{ member }} />)}
     </div>
   );

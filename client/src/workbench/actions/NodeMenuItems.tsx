@@ -12,6 +12,7 @@ import {
   expireTimer,
   nodeDownDisabledReason,
   partitionNodes,
+  restartWithEmptyDisk,
   skewClock,
   submitCommandVia,
   submitValueVia,
@@ -48,6 +49,7 @@ export function NodeMenuItems({ member }: Props) {
         <SubmitMenu member={member} title={situationText.value.proposeVia(member.name)} />
       )}
       <ActionButton action={restart} />
+      <ActionButton action={restartWithEmptyDisk(member)} />
       {/* A touch screen has no tooltip. A screen reader has the reason from the button. */}
       {obstacle && (
         <p class="hint" aria-hidden="true">

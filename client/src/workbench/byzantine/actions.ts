@@ -76,8 +76,9 @@ export function revealNode(id: string): Action {
 }
 
 /** Returns whether there is evidence against a node whose behaviour this tab has never known. */
-function isSuspect({ cluster }: Stores, id: string): boolean {
+function isSuspect({ cluster, viewStore }: Stores, id: string): boolean {
   return (
+    viewStore.safety.value?.lostDisks.includes(id) !== true &&
     !cluster.byzantineNodes.value.some(({ node }) => node === id) &&
     cluster.evidence.value.some(({ run, sender }) => run === cluster.status.value.run && sender === id)
   );

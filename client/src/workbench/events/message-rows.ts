@@ -72,7 +72,7 @@ function findStanding(kind: string, isRequest: boolean, { phaseKinds }: Describe
 export function listRecentArrows(view: Messages, scope: Scope, describer: Describer): readonly TimedArrow[] {
   const [{ held, eventLog }, { untilMs }] = [view, scope];
   const arrows: (TimedArrow & { readonly content: string | null })[] = [];
-  const restarts = eventLog.filter(({ code }) => code === 'restarted');
+  const restarts = eventLog.filter(({ code }) => code === 'restarted' || code === 'disk-lost');
   for (const message of listNotableMessages(view, scope, describer)) {
     const { id, from, to, sentMs } = message;
     const { isIdempotent, isRequest = false, isExtra, heading, ...described } = describer.toArrow(message);
@@ -121,6 +121,7 @@ export function listLaneEvents(
     if (atMs > untilMs || !nodes.includes(at)) return [];
     if (code === 'crashed') return [{ at, atMs, text: figureText.value.crashed, tone: 'fault' }];
     if (code === 'restarted') return [{ at, atMs, text: messagesText.value.restarted }];
+    if (code === 'disk-lost') return [{ at, atMs, text: messagesText.value.diskLost, tone: 'fault' }];
     const [kind, role = ''] = code.split(':');
     if (kind !== 'role' || (data['leader'] ?? at) !== at) return [];
     return [{ at, atMs, text: getOwn(roles, role) ?? role }];

@@ -8,6 +8,7 @@ import { localToClusterTime } from '../../cluster/state/view-state/clock.js';
 import type { Claim } from '../../protocols/claim.js';
 import type { NarratedRun, Progress } from '../../protocols/protocol-view.js';
 import { findChange, simultaneousMs } from '../run-changes.js';
+import { describeDiskFault } from '../safety/lost-disks.js';
 import type { Stores } from '../stores/index.js';
 
 /** An action that starts an episode. */
@@ -40,7 +41,7 @@ export type Explanation = {
 
 type Outage = Pick<Cause, 'seenMs'> & {
   readonly node: NodeId;
-  readonly kind: 'crashed' | 'unresponsive' | 'left' | 'restarted' | 'back';
+  readonly kind: 'crashed' | 'unresponsive' | 'left' | 'restarted' | 'disk-lost' | 'back';
   readonly sinceMs: number;
 };
 
@@ -99,21 +100,23 @@ function findOutage({ state: { narration } }: NarratedRun, node: NodeId): Outage
     return { node, kind: outageClaims[kind], seenMs, sinceMs };
   }
   const traced = event?.kind === 'restarted' ? event : undefined;
+  const restart = traced?.isDiskLost ? 'disk-lost' : 'restarted';
   if (change === null)
     return (
       traced && {
         node,
-        kind: traced.isReconnection ? 'back' : 'restarted',
+        kind: traced.isReconnection ? 'back' : restart,
         seenMs: traced.seenMs,
         sinceMs: traced.seenMs,
       }
     );
   // The trace has the exact time, unless its event belongs to an earlier outage.
   const sinceMs = traced && traced.seenMs >= change.atMs - detectionMs ? traced.seenMs : change.atMs;
-  return { node, kind: change.kind === 'back' ? 'back' : 'restarted', seenMs: change.atMs, sinceMs };
+  return { node, kind: change.kind === 'back' ? 'back' : restart, seenMs: change.atMs, sinceMs };
 }
 
-function listOutages({ roster, cluster }: Stores, run: NarratedRun): readonly Cause[] {
+function listOutages(stores: Stores, run: NarratedRun): readonly Cause[] {
+  const { roster, cluster } = stores;
   const all = roster.nodes.value
     .flatMap((node) => findOutage(run, node) ?? [])
     .filter(
@@ -126,13 +129,16 @@ function listOutages({ roster, cluster }: Stores, run: NarratedRun): readonly Ca
     ({ kind, seenMs }) => kind !== 'back' || seenMs <= wokeAtMs || seenMs > wokeAtMs + 2 * detectionMs,
   );
   return changes.map(({ node, kind, ...times }) => {
-    const isFault = kind !== 'restarted' && kind !== 'back';
+    const isFault = kind !== 'restarted' && kind !== 'disk-lost' && kind !== 'back';
     const nodes = isFault ? changes.flatMap((each) => (each.kind === kind ? each.node : [])) : [node];
     return {
       text: { kind, nodes },
       ...times,
       isFault,
       returned: isFault ? [] : nodes,
+      ...(kind === 'disk-lost' && {
+        explain: () => ({ why: [{ kind: 'disk-fault', ...describeDiskFault(stores, nodes) }] }),
+      }),
     };
   });
 }

@@ -10,6 +10,7 @@ import { features, type HeadlineClaims } from '../feature.js';
 import { getDisplayedRun, getRunProtocol } from '../run-protocol.js';
 import { describeViolation } from '../safety/describe-violation.js';
 import { findAgreementViolation } from '../safety/displayed-safety.js';
+import { listLostDisks } from '../safety/lost-disks.js';
 import type { Stores } from '../stores/index.js';
 import { listFaultCauses, precedesElection } from './causes.js';
 import { describeOpening } from './opening.js';
@@ -73,7 +74,10 @@ function narrateEpisode(stores: Stores, run: NarratedRun): HeadlineClaims | null
   if (run.quorum.voters.length > 0 && run.quorum.voters.every((node) => nodeTable.get(node)?.kind !== 'up'))
     return {
       text: [{ kind: 'all-down' }],
-      why: committed.size === 0 ? [] : [{ kind: 'safe-on-disk', count: committed.size }],
+      why:
+        committed.size === 0 || listLostDisks(stores).length > 0
+          ? []
+          : [{ kind: 'safe-on-disk', count: committed.size }],
     };
   const causes = [
     ...features.value.flatMap((feature) => feature.causes?.(stores, run) ?? []),

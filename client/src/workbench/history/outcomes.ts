@@ -173,6 +173,7 @@ export function describeTimelineEvent(stores: Source, event: TimelineEvent): str
     }
     case 'restarted': {
       if (event.isReconnection) return text.reconnected(name(event.node));
+      if (event.isDiskLost) return text.diskLost(name(event.node));
       // A page that was closed has no record of its own crash.
       const { events } = viewStore.timelineView.peek().narration;
       const isCrashListed = events.some((each) => each.kind === 'crashed' && each.nodes.includes(event.node));

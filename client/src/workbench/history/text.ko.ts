@@ -16,6 +16,7 @@ export const history: typeof historyText.value = {
   silent: (names) => `${summarizeNames(names)}의 응답이 끊겼습니다.`,
   left: (names) => `${subject(summarizeNames(names))} 클러스터에서 나갔습니다.`,
   restarted: (node) => `${subject(node)} 재시작했습니다.`,
+  diskLost: (node) => `${subject(node)} 빈 디스크로 재시작했습니다.`,
   crashedAndRestarted: (node) => `${subject(node)} 다운되었다가 재시작했습니다.`,
   joined: (node) => `${subject(node)} 투표 노드로 합류했습니다.`,
   byzantine: {

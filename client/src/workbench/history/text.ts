@@ -13,6 +13,7 @@ export const historyText = defineText('history', {
   silent: (names: readonly string[]) => `${summarizeNames(names)} stopped responding.`,
   left: (names: readonly string[]) => `${summarizeNames(names)} left the cluster.`,
   restarted: (node: string) => `${node} restarted.`,
+  diskLost: (node: string) => `${node} restarted with an empty disk.`,
   crashedAndRestarted: (node: string) => `${node} crashed and restarted.`,
   joined: (node: string) => `${node} joined as a voter.`,
   byzantine: {

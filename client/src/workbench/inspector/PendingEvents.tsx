@@ -6,8 +6,15 @@ import { commonText } from '../../ui/text/common.text.js';
 import { formatNumber } from '../../ui/text/sentence.js';
 import { ActionButton, performAction } from '../actions/action.js';
 import { getRunProtocolText } from '../run-protocol.js';
+import { actionErrorsText } from '../stores/action-errors.text.js';
 import { useStores } from '../stores/index.js';
-import { fireTimer, getMessageName, inspectMessage, stepMessage } from './actions.js';
+import {
+  fireTimer,
+  getMessageName,
+  inspectMessage,
+  outOfOrderDisabledReason,
+  stepMessage,
+} from './actions.js';
 import { inspectorText } from './text.js';
 import './inspector.css';
 
@@ -26,7 +33,8 @@ const messagesShownPaused = 40;
 
 /** Lists a node's timers and its queued messages in order of delivery, at a fixed height. */
 export function PendingEventsSection({ node, name }: { readonly node: string; readonly name: string }) {
-  const { cluster, viewStore } = useStores();
+  const stores = useStores();
+  const { cluster, viewStore } = stores;
   const text = inspectorText.value;
   const view = viewStore.panels.value;
   const inbox = getInboxMessages(view, node);
@@ -45,6 +53,9 @@ export function PendingEventsSection({ node, name }: { readonly node: string; re
         ))}
         {isEmpty && <li class="hint">{text.nothingPending}</li>}
       </ul>
+      {paused && inbox.some((flight) => outOfOrderDisabledReason(stores, flight) !== null) && (
+        <p class="hint">{actionErrorsText.value['not-first']}</p>
+      )}
     </div>
   );
 }
@@ -72,7 +83,9 @@ function QueuedMessage({ flight }: { readonly flight: TrackedMessage }) {
         <span class="kind clip">{kind}</span>
         <span class="about clip">{about}</span>
       </button>
-      <ActionButton action={stepMessage('deliver', flight)} />
+      {outOfOrderDisabledReason(stores, flight) === null && (
+        <ActionButton action={stepMessage('deliver', flight)} />
+      )}
     </li>
   );
 }

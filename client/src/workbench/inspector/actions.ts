@@ -4,7 +4,14 @@ import { anyNodeWildcard } from '@quorate/runtime/faults';
 import { formatCommandText } from '@quorate/runtime/store';
 import { findConnectedComponents, isLinkCut } from '../../api/majorities.js';
 import type { ActiveFault, Command, Fault, ManualStepRequest } from '../../api/types.js';
-import { canControl, getProtocolKind, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
+import {
+  assumesOrderedLinks,
+  canControl,
+  getProtocolKind,
+  getRunId,
+  isRunActive,
+  requireControl,
+} from '../../cluster/cluster.js';
 import {
   type ClockFaultPreset,
   createBidirectionalFaults,
@@ -43,6 +50,16 @@ export function crashOrRestart(member: Member): Action {
     isAvailable: (stores) => canCrash(stores, member),
     disabledReason: () => (isRestart ? cannotRestartReason(member) : null),
     perform: controlRun((control) => (isRestart ? control.restart(member.id) : control.crash(member.id))),
+  };
+}
+
+/** Restarts a crashed node without its data of the run. It needs the same permission as a restart. */
+export function restartWithEmptyDisk(member: Member): Action {
+  return {
+    label: () => faultsText.value.restartWithEmptyDisk,
+    isAvailable: (stores) =>
+      !isNodeShownAsRunning(member.look) && canCrash(stores, member) && cannotRestartReason(member) === null,
+    perform: controlRun((control) => control.restart(member.id, { emptyDisk: true })),
   };
 }
 
@@ -273,7 +290,7 @@ export function getMessageName({ cluster }: Stores<'cluster'>, { info }: Tracked
 
 /**
  * Returns an action that runs one step of a paused run. If the step handles `message`, the action is disabled
- * until that message is the next one on its link.
+ * while that message may not overtake an earlier one.
  */
 function step(request: ManualStepRequest, message?: TrackedMessage): Omit<Action, 'label'> {
   return {
@@ -286,11 +303,16 @@ function step(request: ManualStepRequest, message?: TrackedMessage): Omit<Action
 }
 
 /**
- * Returns the reason to show on a disabled button if an earlier message on the same link must be handled
- * first, and null otherwise.
+ * Returns the reason to show on a disabled button if the protocol assumes ordered links and an earlier message
+ * is waiting on the same link, and null otherwise.
  */
-export function outOfOrderDisabledReason({ viewStore }: Stores, message: TrackedMessage): string | null {
-  return isNextMessageOnLink(viewStore.panels.value, message) ? null : actionErrorsText.value['not-first'];
+export function outOfOrderDisabledReason(
+  { cluster, viewStore }: Stores,
+  message: TrackedMessage,
+): string | null {
+  return !assumesOrderedLinks(cluster) || isNextMessageOnLink(viewStore.panels.value, message)
+    ? null
+    : actionErrorsText.value['not-first'];
 }
 
 /** Cuts, slows or restores one link. A fault that also affects other links remains on those. */

@@ -14,6 +14,7 @@ export function buildRecording({ cluster, room, viewStore, roster }: Stores): Re
   if (finished !== null) return finished.source;
   const manifest = findManifest(protocol ?? '');
   const situation = cluster.situation.peek();
+  const { excluded = [], lostDisks = [] } = viewStore.safety.peek() ?? {};
   return fitRecording({
     version: quorateVersion,
     run: run ?? '',
@@ -23,7 +24,8 @@ export function buildRecording({ cluster, room, viewStore, roster }: Stores): Re
     ...(situation && { situation }),
     names: Object.fromEntries(tabs.map(({ id, name }) => [id, name])),
     hiddenWords: getRoomInfo(room)?.hiddenWords ?? [],
-    byzantineNodes: viewStore.safety.peek()?.excluded ?? [],
+    byzantineNodes: excluded,
+    ...(lostDisks.length > 0 && { lostDisks }),
     failure: null,
     events: viewStore.past.receivedEvents.map(({ localMs: wallMs, what }) =>
       'event' in what

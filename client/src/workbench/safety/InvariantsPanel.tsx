@@ -191,6 +191,8 @@ function Verdict(props: { readonly invariant: InvariantVerdict; readonly childre
 function LikelyCause({ invariant, safety }: InvariantProps) {
   const { cluster, roster } = useStores();
   const text = safetyText.value;
+  const lostDisks = safety.lostDisks.map((id) => markUpNodeName(roster.nameOf(id)));
+  if (lostDisks.length > 0) return <Sentence text={`: ${text.disk.lost(lostDisks)}`} />;
   const toleranceWarning = describeExceededTolerance(safety, cluster);
   const rules = findRunRules(cluster);
   if (rules && isUnsafe(rules))

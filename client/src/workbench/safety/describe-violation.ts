@@ -18,6 +18,7 @@ import {
   getDisplayedSafetyReport,
   isViolationAnnounced,
 } from './displayed-safety.js';
+import { describeDiskFault, listLostDisks } from './lost-disks.js';
 import { safetyText } from './text.js';
 
 /** The violations that the user has dismissed, as the key that `identifyViolations` returned. */
@@ -72,12 +73,17 @@ export function describeViolation(stores: Stores): ExplainedClaim | null {
   const attack: Claim = haveVotedTwice
     ? { kind: 'voted-for-both', needed, ...limit }
     : { kind: hasLied ? 'lied' : 'were-byzantine', ...limit };
+  const lostDisks = sortByName(run, listLostDisks(stores));
+  // A node that contradicts itself after losing its disk is proven Byzantine, although nobody has made it lie.
+  const isLie = isAttack && nodes.some((node) => !lostDisks.includes(node));
+  const losses: Claim[] =
+    lostDisks.length === 0 ? [] : [{ kind: 'lost-disks', ...describeDiskFault(stores, lostDisks) }];
   return {
     text:
       disagreement === undefined
         ? { kind: 'invariant-violated', verdict: violated }
         : { kind: 'agreement-violated', index: isLog ? conflict.index : null },
-    why: [conflict?.claim ?? firstConflict, ...(isAttack ? [attack] : []), ...changes],
+    why: [conflict?.claim ?? firstConflict, ...(isLie ? [attack] : []), ...changes, ...losses],
   };
 }
 

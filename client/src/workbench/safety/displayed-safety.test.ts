@@ -17,6 +17,7 @@ test('shows an invariant as violated only from the time of the event that violat
   const safety: SafetyReport = {
     ...{ run: 'r', invariants: [invariant], missing: 0, reporters: 2, byzantineTolerated: 0, excluded: [] },
     disabledRules: [],
+    lostDisks: [],
   };
   // The clock of b's machine is 500 ms behind.
   const clock = { ...createDisplayClock(), offsets: new Map([['b', 500]]) };

@@ -5,6 +5,7 @@ import { type DisplayClock, eventToLocalTime } from '../../cluster/state/view-st
 import { listAgreementViolations } from '../../room/observation/index.js';
 import type { Stores } from '../stores/index.js';
 import { getRoomInfo } from '../stores/room.js';
+import { listLostDisks } from './lost-disks.js';
 import { safetyText } from './text.js';
 
 /** Returns the status of the invariants as of the displayed time. */
@@ -12,7 +13,10 @@ export function getDisplayedSafetyReport({ viewStore }: Stores<'viewStore'>): Sa
   const safety = viewStore.safety.value;
   const past = viewStore.past.shown.value;
   if (safety === null || past === null) return safety;
-  return getSafetyReportAtTime(safety, past.view.clock, past.localMs);
+  return {
+    ...getSafetyReportAtTime(safety, past.view.clock, past.localMs),
+    lostDisks: listLostDisks({ viewStore }),
+  };
 }
 
 /**
@@ -85,10 +89,16 @@ export function describeAccusedNodes(stores: Stores<'cluster' | 'viewStore' | 'r
 } {
   const { cluster, roster } = stores;
   const { kind, nodes } = getAccusedNodesAtDisplayedTime(stores);
-  const byzantineNodes = cluster.byzantineNodes.value;
-  const isRevealed = nodes.every((id) =>
-    byzantineNodes.some(({ node, revealed }) => revealed && node === id),
-  );
+  const isAnnounced = (id: string): boolean =>
+    cluster.byzantineNodes.value.some(({ node, revealed }) => revealed && node === id);
+  const lostDisks = listLostDisks(stores);
+  // A lost disk is no secret, and it explains the evidence.
+  if (nodes.length > 0 && nodes.every((id) => lostDisks.includes(id) && !isAnnounced(id)))
+    return {
+      description: safetyText.value.disk.contradicts(nodes.map((id) => roster.nameOf(id))),
+      isRevealed: true,
+    };
+  const isRevealed = nodes.every(isAnnounced);
   const names = isRevealed ? nodes.map((id) => roster.nameOf(id)) : null;
   return { description: safetyText.value.accused[kind](names, nodes.length), isRevealed };
 }

@@ -30,7 +30,7 @@ export const actionErrors: typeof actionErrorsText.value = {
   'bad-step': '올바른 단계가 아닙니다.',
   'not-paused': '먼저 클러스터를 일시정지하세요.',
   'not-pending': '그 메시지나 타이머는 더 이상 대기 중이 아닙니다.',
-  'not-first': '같은 노드가 먼저 보낸 메시지부터 전달해야 합니다.',
+  'not-first': 'ZAB는 FIFO 링크를 가정하므로 한 노드가 보낸 메시지는 순서대로 도착합니다.',
   'bad-breakpoint': '설정할 수 없는 중단점입니다.',
   'bad-fault': '설정할 수 없는 장애입니다.',
   'bad-speed': '속도는 1/1000에서 1 사이여야 합니다.',

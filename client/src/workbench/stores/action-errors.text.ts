@@ -30,7 +30,7 @@ export const actionErrorsText = defineText('actionErrors', {
   'bad-step': 'That is not a valid step.',
   'not-paused': 'Pause the cluster first.',
   'not-pending': 'That message or timer is no longer pending.',
-  'not-first': 'An earlier message from the same sender must be delivered first.',
+  'not-first': 'ZAB assumes FIFO links, so a sender’s messages arrive in order.',
   'bad-breakpoint': 'That is not a valid breakpoint.',
   'bad-fault': 'That is not a valid fault.',
   'bad-speed': 'The speed must be between 1/1000 and 1.',

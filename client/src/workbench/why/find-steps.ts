@@ -57,6 +57,7 @@ export function listEventSteps(stores: Source, item: EventLogItem): readonly Tra
 /** Returns the code by which the table of rules knows a line of So far, or null if no rule explains it. */
 export function getOutcomeCode({ cluster }: Source, event: TimelineEvent): string | null {
   if (event.kind === 'retried' || event.kind === 'deduplicated') return event.kind;
+  if (event.kind === 'restarted' && event.isDiskLost) return 'disk-lost';
   if (event.kind === 'restarted') return event.isReconnection ? null : event.kind;
   return getRunProtocol(cluster).outcomeCodes?.[event.kind] ?? null;
 }

@@ -20,6 +20,8 @@ const causes = {
     'Nothing from this run is on its disk: the node is new, or its disk was lost. So it knows of no earlier vote or promise.',
   restarted:
     'It was down, and has been started again. It has lost what was only in memory, and continues from what it had saved.',
+  'disk-lost':
+    'Someone erased its disk. It has the same identity, but has forgotten what it stored, acknowledged or voted for. The other nodes still rely on all of that.',
   'note:submitted':
     'Someone submitted this command on that node. Its client sends the command for ordering, and waits for the result.',
   retried:

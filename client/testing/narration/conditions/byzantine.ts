@@ -2,7 +2,7 @@ import type { ByzantineClaims, ViolationClaims } from '../../../src/protocols/cl
 import { omitPath } from '../oracles.js';
 import type { RealCluster, RealNode } from '../real-cluster.js';
 import { type Conditions, denial, unexpected } from './condition.js';
-import { each, has, isCommitted, isQuorum, isShown, sendNoVotes, type With } from './facts.js';
+import { each, has, haveLostDisks, isCommitted, isQuorum, isShown, sendNoVotes, type With } from './facts.js';
 
 const isAnyByzantine = (_: unknown, real: RealCluster): boolean =>
   real.running.some(({ strategies }) => strategies.length > 0);
@@ -76,6 +76,8 @@ export const violationConditions: Conditions<ViolationClaims> = {
     ),
     isTolerance,
   ],
+  'disk-fault': [haveLostDisks, isTolerance],
+  'lost-disks': [haveLostDisks, isTolerance],
   'were-byzantine': [each(({ wasByzantine }) => wasByzantine), isTolerance],
   accused: ({ count }, real) =>
     count > 0 && count <= real.nodes.filter(({ wasByzantine }) => wasByzantine).length,

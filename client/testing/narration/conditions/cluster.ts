@@ -4,6 +4,7 @@ import { type Conditions, denial, unexpected } from './condition.js';
 import {
   countSupporters,
   each,
+  haveLostDisks,
   isNoCommandLost,
   isNothingCommitted,
   isQuorum,
@@ -23,6 +24,7 @@ export const clusterConditions: Conditions<ClusterClaims> = {
   left: unexpected,
   restarted: (claim, real) =>
     haveReturned(claim, real) && claim.nodes.every((id) => real.listEvents('started', id).length > 0),
+  'disk-lost': (claim, real) => haveReturned(claim, real) && haveLostDisks(claim, real),
   back: haveReturned,
   isolated: ({ nodes }, real) =>
     nodes.every((id) => real.nodes.every((other) => nodes.includes(other.id) || real.isCut(id, other.id))),

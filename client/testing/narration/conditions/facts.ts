@@ -127,3 +127,7 @@ export function isNoCommandLost(_: unknown, real: RealCluster): boolean {
     )
   );
 }
+
+export function haveLostDisks({ nodes }: With<'nodes'>, real: RealCluster): boolean {
+  return nodes.every((id) => real.listEvents('started', id).some(({ isDiskLost }) => isDiskLost));
+}

@@ -51,6 +51,8 @@ export const simulationActionSchema = v.variant('type', [
     ]),
     /** The type of the message, for describing the step. */
     messageKind: v.optional(name),
+    /** True if the step fails rather than let its message overtake an earlier one. */
+    keepsOrder: v.optional(v.boolean()),
   }),
   v.object({ type: v.literal('runUntil'), event: v.picklist(pauseTriggers) }),
   v.object({
@@ -89,8 +91,11 @@ export function applyAction(
     change(cluster, action, onResult);
     return null;
   }
-  const { runtime } = cluster.node(action.node);
-  return runtime === null ? 'not-pending' : runtime.step(cluster.options.run, action.step);
+  const { runtime, run } = cluster.node(action.node);
+  const { step, keepsOrder = false } = action;
+  const isTaken = step.kind !== 'fire' && step.kind !== 'delay';
+  if (keepsOrder && isTaken && run?.waitingMessages().includes(step.message) === false) return 'not-first';
+  return runtime === null ? 'not-pending' : runtime.step(cluster.options.run, step);
 }
 
 function change(

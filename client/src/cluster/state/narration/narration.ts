@@ -35,6 +35,8 @@ function applyCommonEvent(
   when: EventTime,
 ): Narration {
   switch (event.type) {
+    case 'started':
+      return event.isDiskLost ? markDiskLost(narration, event.node, when) : narration;
     case 'entryText':
       return applyWrittenEntries(rules, narration, event, when);
     case 'proposed':
@@ -55,6 +57,18 @@ function applyCommonEvent(
     default:
       return narration;
   }
+}
+
+/** Marks a node's restart as one with an empty disk. An earlier event of the new incarnation may have added the restart. */
+function markDiskLost(narration: Narration, node: NodeId, when: EventTime): Narration {
+  const { events } = narration;
+  const last = events.findLast((event) =>
+    event.kind === 'crashed' ? event.nodes.includes(node) : event.kind === 'restarted' && event.node === node,
+  );
+  const loss = { ...when, kind: 'restarted', node, isDiskLost: true } as const;
+  return last?.kind === 'restarted' && !last.isReconnection
+    ? { ...narration, events: events.with(events.indexOf(last), { ...last, isDiskLost: true }) }
+    : withTimelineEvent(narration, loss);
 }
 
 /** Returns the narration with one input applied to its table of nodes, and the timeline events that this causes. */

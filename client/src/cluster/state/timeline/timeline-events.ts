@@ -21,7 +21,12 @@ export type TimelineEvent = EventTime &
     /** Nodes crashed at about the same time. `nodes` is sorted. */
     | { readonly kind: 'crashed'; readonly nodes: readonly NodeId[] }
     /** A node is up again. With `isReconnection`, it had only been unreachable and has kept its memory. */
-    | { readonly kind: 'restarted'; readonly node: NodeId; readonly isReconnection?: true }
+    | {
+        readonly kind: 'restarted';
+        readonly node: NodeId;
+        readonly isReconnection?: true;
+        readonly isDiskLost?: true;
+      }
     /** The set of disconnected network links changed. `links` is the new set. */
     | { readonly kind: 'cut'; readonly links: CutLinks }
     /** `count` consecutive entries were committed, of which `entry` is the last. `earlier` has the few before it. */

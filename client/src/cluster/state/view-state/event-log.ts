@@ -55,7 +55,7 @@ const messageMergeRules: EventLogRules['mergeRules'] = {
 const multiNodeMergeWindowMs = 3000;
 /** How far apart the times of one step's events can be, in cluster ms. */
 const sameStepMs = 1;
-const lifecycleCodes: ReadonlySet<string> = new Set(['crashed', 'started', 'restarted']);
+const lifecycleCodes: ReadonlySet<string> = new Set(['crashed', 'started', 'restarted', 'disk-lost']);
 
 /** Converts a trace event to an item for the event log, or returns null if the event is not worth listing. */
 export function toEventLogItem(rules: EventLogRules, event: TraceEvent, atMs: number): EventLogInput | null {
@@ -91,6 +91,7 @@ export function toEventLogItem(rules: EventLogRules, event: TraceEvent, atMs: nu
     case 'crashed':
       return { ...base, code: 'crashed', data: { why: event.why } };
     case 'started':
+      if (event.isDiskLost) return { ...base, code: 'disk-lost', data: {} };
       return { ...base, code: event.recovered ? 'restarted' : 'started', data: {} };
     case 'stopped':
       return { ...base, code: 'stopped', data: {} };

@@ -7,7 +7,7 @@ import {
   serverInstanceName,
 } from '@quorate/protocols/core';
 import type { TraceEvent } from '@quorate/runtime/trace';
-import { isDown, isLater } from '../../../room/observation/index.js';
+import { isDiskLoss, isDown, isLater } from '../../../room/observation/index.js';
 import { applyNodeInput, applyTraceEvent } from '../narration/narration.js';
 import type { TraceRules } from '../trace-rules.js';
 import { type DisplayClock, eventToLocalTime, localToClusterTime, maxSegments } from './clock.js';
@@ -256,6 +256,7 @@ class ViewStateDraft {
         return;
       case 'started':
         this.#change(event, (node) => ({ ...node, sinceMs: atMs }));
+        if (isDiskLoss(event) && event.incarnation >= this.#getIncarnation(event)) this.#discardDisk(event);
         return;
       default:
     }
@@ -292,6 +293,15 @@ class ViewStateDraft {
     const executed = this.#node(node)?.observation?.slots?.executed ?? 0;
     const batches = removeNodeDigests(this.#state.batches, node, (position) => position > executed);
     if (batches !== this.#state.batches) this.#state = { ...this.#state, batches };
+  }
+
+  /** Discards what a node had stored or delivered before it lost its disk. */
+  #discardDisk(event: TraceEvent): void {
+    const deliveries = new Map(this.#state.deliveries);
+    deliveries.delete(event.node);
+    const batches = removeNodeDigests(this.#state.batches, event.node, () => true);
+    this.#state = { ...this.#state, deliveries, batches };
+    this.#change(event, (node) => ({ ...node, entries: new Map(), overwritten: undefined }));
   }
 
   /** Copies a node's entry in the table to its view. A node that goes down loses its inbox, timers and leases. */

@@ -1,7 +1,7 @@
 import { type NodeId, nextCounterValue } from '@quorate/protocols/core';
 import { Listeners } from '../../../net/index.js';
 import { minLinksPerTab, unusedLinkLingerMs } from './reachability.js';
-import type { ProjectorField, TabRecord } from './roster.js';
+import { maxRunsWithDiskLoss, type ProjectorField, type TabRecord } from './roster.js';
 import type { TabServices } from './tab-services.js';
 
 /** Changes to this tab's status record within this many real ms are broadcast together. */
@@ -20,7 +20,15 @@ const newLinkDelayMs = 2 * unusedLinkLingerMs;
 /** The fields of the record that other components set. The rest are derived whenever it is written. */
 type Status = Pick<
   TabRecord,
-  'left' | 'isLeaving' | 'nodeState' | 'crashedBy' | 'answered' | 'answerCount' | 'tunnelKey' | ProjectorField
+  | 'left'
+  | 'isLeaving'
+  | 'nodeState'
+  | 'crashedBy'
+  | 'diskLosses'
+  | 'answered'
+  | 'answerCount'
+  | 'tunnelKey'
+  | ProjectorField
 >;
 
 export type OwnRecordDependencies = TabServices & { readonly browser: string };
@@ -43,13 +51,14 @@ export class OwnRecord {
   constructor(context: OwnRecordDependencies) {
     this.#context = context;
     // The projector's panel is kept, so that a reload does not count as a new selection.
-    const { answerCount, projectorPanel = null } = context.roster.get(context.self) ?? {};
+    const { answerCount, diskLosses, projectorPanel = null } = context.roster.get(context.self) ?? {};
     const projector = { projectorReplay: null, projectorOverlay: null, projectorPanel };
     this.#status = {
       left: false,
       nodeState: 'idle',
       answered: 0,
       ...(answerCount && { answerCount }),
+      ...(diskLosses && { diskLosses }),
       ...projector,
     };
   }
@@ -105,6 +114,14 @@ export class OwnRecord {
     if (this.#context.roster.get(self)?.links.length === this.#links.size)
       this.#newLinksDueMs = scheduler.now() + newLinkDelayMs;
     if (this.#isOutdated() || (this.#isDeferred && !reachability.isLargeRoom)) this.writeLazily();
+  }
+
+  /** Records that this tab's node has lost its disk in a run. */
+  addDiskLoss(run: string): void {
+    const { self, roster } = this.#context;
+    const others = this.#status.diskLosses?.filter((each) => each.run !== run) ?? [];
+    const count = roster.countDiskLosses(self, run) + 1;
+    this.write({ diskLosses: [...others, { run, count }].slice(-maxRunsWithDiskLoss) });
   }
 
   /** Broadcasts the record immediately, after writing `change` if it is given. */

@@ -18,6 +18,8 @@ import {
   isRemovedFromRoom,
   listGroupNodes,
   listSeatClaimants,
+  nodeRunsServer,
+  type RunEntry,
   spareNames,
 } from '../../state/index.js';
 import { assignUniqueNames } from './names.js';
@@ -230,6 +232,15 @@ export class TabPresenceTracker {
       this.roster.set(tab, (id) => !document.isRemoved(id)) ||
       this.roster.set(tab, (id) => reachability.isConfirmed(id))
     );
+  }
+
+  /** Returns the servers of a run whose records say that they have been restarted with an empty disk in it. */
+  listLostDisks(run: RunEntry): readonly NodeId[] {
+    return this.roster
+      .list()
+      .flatMap(({ id }) =>
+        this.roster.countDiskLosses(id, run.id) > 0 && nodeRunsServer(run, id) ? id : [],
+      );
   }
 
   /** Marks a linked tab as having left the room permanently. */

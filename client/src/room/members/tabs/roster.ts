@@ -30,6 +30,9 @@ const ProjectorPanelSchema = v.object({
   data: v.nullable(v.pipe(v.string(), v.maxLength(maxProjectorDataBytes.inflated))),
 });
 
+/** Maximum number of runs for which a record lists a lost disk. A node returns to an earlier run only after a conflict. */
+export const maxRunsWithDiskLoss = 4;
+
 /**
  * The record that a tab publishes about itself. Only that tab changes it, and `stamp` increases with every
  * change, across reloads.
@@ -54,6 +57,13 @@ export const TabRecordSchema = v.object({
   nodeState: v.picklist(['idle', 'running', 'crashed']),
   /** The other tab that has crashed this tab's node. */
   crashedBy: v.exactOptional(NodeIdSchema),
+  /**
+   * How often the node has been restarted with an empty disk in each of its latest such runs. Other tabs keep the
+   * record when this one closes, and this tab's own stored copy configures the node after a reload.
+   */
+  diskLosses: v.exactOptional(
+    v.pipe(v.array(v.object({ run: RunIdSchema, count: CounterSchema })), v.maxLength(maxRunsWithDiskLoss)),
+  ),
   /** Empty for a spare node that runs in its holder's tab. */
   browser: v.pipe(v.string(), v.maxLength(80)),
   /**
@@ -138,6 +148,11 @@ export class Roster {
     this.#records.set(record.id, record);
     this.#sorted = null;
     return true;
+  }
+
+  /** Returns how often a node has been restarted with an empty disk in a run, according to its own record. */
+  countDiskLosses(id: NodeId, run: string | undefined): number {
+    return this.#records.get(id)?.diskLosses?.find((each) => each.run === run)?.count ?? 0;
   }
 
   getSigned(id: NodeId): SignedCopy | undefined {

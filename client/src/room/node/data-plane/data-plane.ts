@@ -9,6 +9,7 @@ import { findManifest } from '@quorate/protocols/manifest';
 import type { BreakpointHit } from '@quorate/runtime';
 import { listIssuers } from '@quorate/runtime/wire';
 import { leftRoomCrashReason } from '../../../api/availability.js';
+import { QuorateError } from '../../../api/error.js';
 import type { NodeInfo } from '../../../api/types.js';
 import type { NodeHandle, NodeListener, NodeSettings } from '../../../node/index.js';
 import type { Admission } from '../../members/index.js';
@@ -163,6 +164,21 @@ export class DataPlane {
     this.#respawn();
   }
 
+  /** Crashes this tab's node if it is up, and restarts it without its data of the current run. */
+  restartWithEmptyDisk(done: DoneCallback): void {
+    const { document, presence, saver } = this.#context;
+    const run = document.ownRun;
+    if (run === null) return done(new QuorateError('not-running', 'This node takes part in no run.'));
+    this.nodeHandle?.crash(manualCrashReason);
+    presence.own.addDiskLoss(run.id);
+    this.#configureNode();
+    // A reload must never find the disk erased but the loss unrecorded, or it would seed a situation again.
+    saver.save(this.#staysCrashed ? { restartedIn: run.id } : {}, (error) => {
+      if (error === null) this.restartNode();
+      done(error);
+    });
+  }
+
   #respawn(): void {
     if (this.nodeHandle === null || this.nodeHandle.alive) return;
     this.#crash = null;
@@ -244,7 +260,7 @@ export class DataPlane {
    * crash again.
    */
   #configureNode(): void {
-    const { self, groupSync } = this.#context;
+    const { self, groupSync, roster } = this.#context;
     const document = this.#context.document.version?.document ?? null;
     this.#mayBeOutdated = groupSync.mayBeOutdated;
     if (document === null || this.nodeHandle === null) return;
@@ -258,6 +274,7 @@ export class DataPlane {
     applyDocumentToNode(this.nodeHandle.settings, { ...document, runs }, self, {
       mayBeOutdated: this.#mayBeOutdated,
       isRestarted: !this.#staysCrashed,
+      diskLosses: roster.countDiskLosses(self, run?.id),
     });
   }
 
@@ -293,8 +310,9 @@ function applyDocumentToNode(
   settings: NodeSettings,
   document: RoomDocument,
   self: NodeId,
-  { mayBeOutdated, isRestarted }: { readonly mayBeOutdated: boolean; readonly isRestarted: boolean },
+  own: { readonly mayBeOutdated: boolean; readonly isRestarted: boolean; readonly diskLosses: number },
 ): void {
+  const { mayBeOutdated, isRestarted, diskLosses } = own;
   const run = findActiveRunForNode(document, self);
   settings.leaveRunsExcept(run?.id ?? null);
   const protocol = run === null ? null : findSupportedProtocolManifest(run);
@@ -324,6 +342,7 @@ function applyDocumentToNode(
     voters: run.voters,
     options: run.options,
     ...(run.situation && { situation: run.situation, isRestarted }),
+    ...(diskLosses > 0 && { diskLosses }),
     instances: getProcessNamesForNode(protocol, nodeRunsServer(run, self)),
     faults: run.faults,
     breakpoints: listBreakpointsForNode(run, self),

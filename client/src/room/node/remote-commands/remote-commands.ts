@@ -252,6 +252,7 @@ export class RemoteCommands {
       return nodeHandle.step(document.ownRun?.id ?? '', action, (code) =>
         done(code === null ? null : new QuorateError(code, stepErrorMessages[code])),
       );
+    if (action === 'restartWithEmptyDisk') return dataPlane.restartWithEmptyDisk(done);
     if (action === 'crash') dataPlane.crashNode(by);
     else dataPlane.restartNode();
     done(null);
@@ -272,7 +273,7 @@ function isStoreCommand(action: NodeAction): boolean {
 
 /** Returns the verb phrase that describes an action in a permission error. */
 function describeAction(action: NodeAction): string {
-  if (typeof action === 'string') return action;
+  if (typeof action === 'string') return action === 'crash' ? action : 'restart';
   if (isByzantineCommand(action)) return action.kind === 'reveal' ? 'reveal' : 'set Byzantine behaviour on';
   return action.kind === 'control' ? 'send requests through' : 'step';
 }

@@ -4,6 +4,7 @@ import { listDisabledRules, type NodeId, type RunId } from '@quorate/protocols/c
 import { findManifest } from '@quorate/protocols/manifest';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import type { SafetyReport } from '../../../api/types.js';
+import { isDiskLoss } from '../nodes/node-table.js';
 import { AssignmentCheck } from './assignment-check.js';
 
 /** The description of a run whose invariants are checked. */
@@ -22,6 +23,7 @@ export class SafetyMonitor {
   readonly #checker: TraceInvariantChecker;
   /** The checker for a run of student-written programs, or null for a built-in protocol. */
   readonly #assignment: AssignmentCheck | null;
+  readonly #lostDisks = new Set<NodeId>();
   #cached: { readonly key: string; readonly result: InvariantReport } | null = null;
 
   /** `storedEvents` are those that arrived before the run was known. Those of other runs are ignored. */
@@ -38,6 +40,7 @@ export class SafetyMonitor {
   addEvent(event: TraceEvent, receivedMs: number | null): void {
     if (event.run !== this.run.id) return;
     if (event.report === undefined && event.type !== 'gap' && !('observation' in event)) return;
+    if (isDiskLoss(event)) this.#lostDisks.add(event.node);
     this.#checker.add(event, receivedMs);
     this.#assignment?.add(event);
     this.#cached = null;
@@ -48,8 +51,13 @@ export class SafetyMonitor {
    *
    * Reports from `byzantineNodes` and `removed` nodes are ignored. List `byzantineNodes` in the order of
    * discovery, starting with those proven by signed evidence, because `keepViolations` depends on the order.
+   * `lostDisks` adds to those that the trace shows, because this page may have missed that part of it.
    */
-  verdict(byzantineNodes: readonly NodeId[], removed: readonly NodeId[] = []): SafetyReport | null {
+  verdict(
+    byzantineNodes: readonly NodeId[],
+    removed: readonly NodeId[] = [],
+    lostDisks: readonly NodeId[] = [],
+  ): SafetyReport | null {
     const { id, protocol, voters, options } = this.run;
     const manifest = findManifest(protocol);
     if (manifest === null) return null;
@@ -64,6 +72,7 @@ export class SafetyMonitor {
       run: id,
       byzantineTolerated: tolerated,
       excluded: byzantineNodes,
+      lostDisks: [...new Set([...lostDisks, ...this.#lostDisks])].sort(),
       disabledRules: listDisabledRules(options),
     };
   }

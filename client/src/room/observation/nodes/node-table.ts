@@ -173,6 +173,8 @@ function addEvent(before: Facts, event: TraceEvent, isRecent: boolean): Facts {
   if (event.instance !== serverInstanceName || isLater(facts.traced, event)) return facts;
   if (event.type === 'stopped' && !isLater(facts.summary, event))
     return { ...facts, ending: facts.ending ?? { kind: 'stopped', seq } };
+  // The node may now follow or lead an earlier epoch.
+  if (isDiskLoss(event) && !isLater(facts.summary, event)) return { ...facts, ledEpoch: -1 };
   const state = readState(facts.traced, event);
   if (state === null) return facts;
   const traced = { incarnation, seq, ...state };
@@ -268,6 +270,11 @@ export function reduceOwnTrace(table: NodeTable, events: readonly TraceEvent[]):
 
 export function isServerState(event: TraceEvent): event is StateEvent {
   return event.type === 'state' && event.instance === serverInstanceName;
+}
+
+/** Returns whether an event reports that a server has been restarted with an empty disk. */
+export function isDiskLoss(event: TraceEvent): boolean {
+  return event.type === 'started' && event.isDiskLost === true && event.instance === serverInstanceName;
 }
 
 /** Returns a node's current state, or undefined unless it is up. */

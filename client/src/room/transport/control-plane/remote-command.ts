@@ -94,7 +94,7 @@ export const RemoteCommandSchema = v.variant('type', [
   v.object({
     type: v.literal('node'),
     action: v.union([
-      v.picklist(['crash', 'restart']),
+      v.picklist(['crash', 'restart', 'restartWithEmptyDisk']),
       /** Does nothing. The reply shows that the node has applied the sender's version of the document and, if paused, has finished its writes. */
       v.object({ kind: v.literal('sync') }),
       NodeStepSchema,

@@ -25,6 +25,7 @@ export const clusterSentences = defineText<Sentences<ClusterClaims>>('clusterSen
   unresponsive: about('is not responding', 'are not responding'),
   left: about('has left', 'have left'),
   restarted: about('has restarted', 'have restarted'),
+  'disk-lost': about('has lost its disk', 'have lost their disks'),
   back: about('is back', 'are back'),
   isolated: about('is isolated', 'are isolated'),
   partitions: ({ count }) => `The network has ${count} partitions.`,
