@@ -10,6 +10,7 @@ import type {
   ContestedSlot,
   FaultInput,
   ManualChoice,
+  ManualPlay,
 } from '@quorate/runtime/faults';
 import type { Situation } from '@quorate/runtime/situation';
 import type { TraceEvent } from '@quorate/runtime/trace';
@@ -157,6 +158,8 @@ export interface ByzantineApi {
   add(node: string, strategy: ByzantineStrategy, options?: ByzantineOptions): Promise<void>;
   /** Removes one Byzantine strategy from a node, or all of them if `strategy` is omitted. */
   remove(node: string, strategy?: ByzantineStrategy, run?: string): Promise<void>;
+  /** Plays a PBFT replica by hand in place of its other behaviours, or replaces all of its choices. It is no secret. */
+  play(node: string, play: ManualPlay, run?: string): Promise<void>;
   /**
    * Lets `players` play their PBFT replicas by hand for one slot. Every replica is sent its role, only the
    * players learn who plays, and this tab keeps no record. In a room, only a run's first deal takes effect.

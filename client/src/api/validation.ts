@@ -24,7 +24,9 @@ import {
   type Fault,
   FaultError,
   type ManualChoice,
+  type ManualPlay,
   manualChoiceSchema,
+  manualPlaySchema,
   maxFaults,
   parseByzantineFault,
   parseFault,
@@ -170,6 +172,19 @@ export function parseDeal(
   if (protocol !== 'pbft') throw new QuorateError('unsupported', 'Only PBFT can be played by hand.');
   if (v.is(v.array(v.picklist(voters)), players) && v.is(contestedSlotSchema, slot)) return slot;
   throw new QuorateError('bad-fault', 'Give a list of replicas and {epoch, sequence, digests: [a, b]}.');
+}
+
+/** Validates the arguments of `byzantine.play` for a run. */
+export function parseManualPlay(
+  protocol: string,
+  voters: readonly string[],
+  node: string,
+  play: unknown,
+): ManualPlay {
+  if (protocol !== 'pbft') throw new QuorateError('unsupported', 'Only PBFT can be played by hand.');
+  const isValid = v.is(manualPlaySchema, play) && play.choices.every(({ to }) => voters.includes(to));
+  if (isValid && voters.includes(node)) return play;
+  throw new QuorateError('bad-fault', 'Give a replica and {slot, choices, holdsAll?}.');
 }
 
 /** Validates the argument of `byzantine.choose` for a run with these voters. */

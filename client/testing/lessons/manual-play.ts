@@ -1,4 +1,4 @@
-import { type ManualChoice, manualPhases } from '@quorate/runtime/faults';
+import { type ManualPhase, manualPhases } from '@quorate/runtime/faults';
 import { expect } from 'vitest';
 import { takeNodes, without } from '../../src/activities/stage/nodes.js';
 import { Stage } from '../../src/activities/stage/stage.js';
@@ -10,6 +10,7 @@ import { releasePhase } from '../../src/workbench/byzantine/manual/phases.js';
 import {
   findRequest,
   listOfferedChoices,
+  type RequestChoice,
   readSlotHistory,
   violatesAgreement,
 } from '../../src/workbench/byzantine/manual/slot-messages.js';
@@ -40,9 +41,9 @@ export async function playByHand(positions: readonly number[], combination: stri
   const players = replicas.filter((_, i) => positions.includes(i));
   const slot = await startContestedSlot(stage, replicas, players, { isSecret: true });
   const chosen = listDecisions(replicas, players).flatMap(
-    ({ player, alternatives }, i): [string, ManualChoice][] => {
+    ({ player, phase, alternatives }, i): [string, RequestChoice & { phase: ManualPhase }][] => {
       const choice = alternatives[Number(combination[i])];
-      return choice === undefined ? [] : [[player, choice]];
+      return choice === undefined ? [] : [[player, { ...choice, phase }]];
     },
   );
   for (const phase of manualPhases) {

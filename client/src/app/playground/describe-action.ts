@@ -50,6 +50,8 @@ export function describeAction(
       return text.leads(roster.nameOf(action.to));
     case 'choose':
       return text.choose(roster.nameOf(action.node), roster.nameOf(action.choice.to));
+    case 'play':
+      return text.play(roster.nameOf(action.node));
     case 'dealRoles':
     case 'addByzantine':
       // Do not name the node, because it may have been chosen secretly for the learner to find.

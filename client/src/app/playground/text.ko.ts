@@ -47,6 +47,7 @@ export const branches: typeof branchesText.value = {
     delay: (message, from, to) => `${appendKoreanParticle(from, '이/가')} ${to}에게 보낸 ${message} 지연`,
     lose: (message, from, to) => `${appendKoreanParticle(from, '이/가')} ${to}에게 보낸 ${message} 유실`,
     fire: (name) => `${name}의 타이머 먼저 만료`,
+    play: (name) => `${name}의 메시지 선택`,
     choose: (from, to) => `${from} → ${to} 메시지 선택`,
     byzantine: '노드 하나에 비잔틴 장애',
     leads: (name) => `${name}에게 리더 넘기기`,

@@ -47,6 +47,7 @@ export const branchesText = defineText('branches', {
     delay: (message: string, from: string, to: string) => `${message} from ${from} to ${to} is delayed`,
     lose: (message: string, from: string, to: string) => `${message} from ${from} to ${to} is dropped`,
     fire: (name: string) => `${name}’s timer fires first`,
+    play: (name: string) => `${name} chooses its messages`,
     choose: (from: string, to: string) => `${from} chooses a message for ${to}`,
     byzantine: 'a node becomes Byzantine',
     leads: (name: string) => `leadership is transferred to ${name}`,

@@ -33,7 +33,8 @@ const openManualPlay: Action = {
 
 /** The playground's dialog for playing Byzantine PBFT replicas by hand. */
 function ManualPlayDialog() {
-  const slot = useCluster().byzantineNodes.value.find(({ play, ended }) => play && !ended)?.play?.slot;
+  const slot =
+    useCluster().byzantineNodes.value.find(({ play, ended }) => play && !ended)?.play?.slot ?? undefined;
   return (
     <section class="manual-play" aria-label={text.value.label}>
       <h2>{text.value.label}</h2>

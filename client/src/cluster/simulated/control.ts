@@ -25,6 +25,7 @@ import {
   parseFaultOrThrow,
   parseFaultReplacement,
   parseManualChoice,
+  parseManualPlay,
   parseSpeed,
   validateStepInput,
   validateVoters,
@@ -229,6 +230,10 @@ function createByzantineApi(simulation: Simulation): ByzantineApi {
           `${protocol.name} does not support the strategy ${strategy}: use ${known.join(', ')}.`,
         );
       simulation.perform({ type: 'addByzantine', node, strategy, plan });
+    },
+    play: async (node, play, run) => {
+      const { protocol, voters } = simulation.requireActive(run).cluster.options;
+      simulation.perform({ type: 'play', node, play: parseManualPlay(protocol.name, voters, node, play) });
     },
     deal: async (players, slot, run) => {
       const { protocol, voters } = simulation.requireActive(run).cluster.options;

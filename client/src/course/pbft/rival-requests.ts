@@ -1,9 +1,9 @@
 import type { NodeId } from '@quorate/protocols/core';
-import type { ManualChoice } from '@quorate/runtime/faults';
 import { takeNodes, without } from '../../activities/stage/nodes.js';
 import type { Hold, Stage } from '../../activities/stage/stage.js';
 import { closeUpSpeed, watchingSpeed } from '../../activities/stage/start.js';
 import { exampleValues } from '../../ui/text/example-values.js';
+import type { RequestIndex } from '../../workbench/byzantine/manual/slot-messages.js';
 import { findQueuedDigest, findSlot, listExecutedCommands } from './queries.js';
 import { phaseMs, runPrePreparePhase, startPbft } from './set-up.js';
 
@@ -48,7 +48,7 @@ export async function sendRivalPrePrepares(
 export async function* runAttack(
   stage: Stage,
   attackerCount: number,
-  requests: readonly ManualChoice['request'][],
+  requests: readonly (RequestIndex | null)[],
 ): AsyncGenerator<void, readonly string[]> {
   const holds = [
     await startWithRivalRequests(stage, attackerCount + requests.length),

@@ -1,5 +1,10 @@
 import type { ByzantineApi } from '../../api/types.js';
-import { parseByzantineFaultOrThrow, parseDeal, parseManualChoice } from '../../api/validation.js';
+import {
+  parseByzantineFaultOrThrow,
+  parseDeal,
+  parseManualChoice,
+  parseManualPlay,
+} from '../../api/validation.js';
 import { promisify, sendNodeCommand } from './async-commands.js';
 import type { RoomApiPreconditions } from './preconditions.js';
 
@@ -11,6 +16,12 @@ export function createByzantineApi(preconditions: RoomApiPreconditions): Byzanti
       const { room, run } = preconditions.requireRun(runId);
       preconditions.requireTab(fault.node);
       await promisify((done) => room.byzantine.add(run, fault.node, fault.strategy, fault.plan, done));
+    },
+
+    async play(node, given, runId) {
+      const { room, run } = preconditions.requireRun(runId);
+      const play = parseManualPlay(run.protocol, run.voters, node, given);
+      await promisify((done) => room.byzantine.play(run, node, play, done));
     },
 
     async deal(players, given, runId) {

@@ -32,7 +32,7 @@ import { RoomApiPreconditions } from './preconditions.js';
  */
 export class Quorate implements QuorateApi {
   readonly #preconditions = new RoomApiPreconditions();
-  readonly byzantine: ByzantineApi = this.#deferAll('byzantine', ['add', 'deal', 'choose', 'remove']);
+  readonly byzantine: ByzantineApi = this.#deferAll('byzantine', ['add', 'play', 'deal', 'choose', 'remove']);
   readonly faults: FaultsApi = this.#deferAll('faults', ['set', 'add', 'replace', 'remove', 'clear']);
   readonly breakpoints: BreakpointsApi = {
     ...this.#deferAll('breakpoints', ['add', 'remove', 'clear']),

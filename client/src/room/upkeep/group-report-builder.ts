@@ -134,7 +134,7 @@ export class GroupReportBuilder {
     const areTimersHeld =
       this.#room.run?.breakpoints.some(
         ({ breakpoint: { action, on } }) =>
-          action === 'hold' && on.event === 'timeout' && on.timer === 'view',
+          action === 'hold' && (on.event === 'turn' || (on.event === 'timeout' && on.timer === 'view')),
       ) === true;
     // A situation may begin without a quorum, and its pause is the time to think.
     const isPondering = paused && this.#room.run?.situation !== undefined;

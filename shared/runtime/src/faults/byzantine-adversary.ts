@@ -100,7 +100,7 @@ export class ByzantineAdversary {
   /** Returns whether `ManualAdversary` replaces this message with the player's choice. */
   private isChosenByPlayer(message: unknown): boolean {
     const { mutator, spec } = this.options;
-    return spec.play !== undefined && mutator?.manual?.concernsSlot(message, spec.play.slot) === true;
+    return spec.play !== undefined && mutator?.manual?.isWithheld(message, spec.play) === true;
   }
 
   private equivocate(to: NodeId, message: unknown): unknown {

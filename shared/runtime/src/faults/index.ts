@@ -5,7 +5,9 @@ export * from './manual-adversary.js';
 export * from './manual-play.js';
 export {
   flipLastBit,
+  type KnownRequest,
   type ManualMessageBuilder,
+  type ManualMessageContext,
   type ManualPhase,
   type MessageMutator,
   type MutationContext,

@@ -1,4 +1,5 @@
 import type { AnyProtocol, NodeId, RandomState } from '@quorate/protocols/core';
+import type { ManualChoice, ManualPlay } from './manual-play.js';
 
 /**
  * The ways in which the simulator corrupts a message.
@@ -61,25 +62,41 @@ export interface MessageMutator<Message> {
 /** A protocol with the mutator for its Byzantine nodes. Without one, such a node can only drop messages. */
 export type RunnableProtocol = AnyProtocol & { readonly mutator?: MessageMutator<unknown> };
 
-/** The phases in which a player chooses messages, in order. Each is named as its messages are in the trace. */
+/** The phases of the normal case, in order. Each is named as its messages are in the trace. */
 export const manualPhases = ['PrePrepare', 'Prepare', 'Commit'] as const;
 export type ManualPhase = (typeof manualPhases)[number];
 
 type SlotPosition = { readonly epoch: number; readonly sequence: number };
 
-/** Builds and recognises the messages about one sequence number, for a node that is played by hand. */
+/** Something that a primary could propose: usually one request, as its client signed it. */
+export type KnownRequest = {
+  readonly digest: string;
+  readonly client: NodeId;
+  /** The text of its first command, or null if it has none. */
+  readonly value: string | null;
+  readonly batch: unknown;
+};
+
+/** What a player has chosen for one recipient. `state` is that of the node's correct code. */
+export type ManualMessageContext = SlotPosition & {
+  readonly self: NodeId;
+  readonly state: unknown;
+  readonly digest: string;
+  /** Undefined if the node has not received the request with that digest. */
+  readonly request: KnownRequest | undefined;
+  readonly hidesCertificate: boolean;
+};
+
+/** Builds and recognises the messages of a node that is played by hand. */
 export interface ManualMessageBuilder<Message> {
-  /** Returns the digest under which a client's request would be proposed, or null for any other message. */
-  getRequestDigest(message: Message): string | null;
-  /** Returns the phase's message, or null if that needs the client's request and the node has not received it. */
-  create(
-    self: NodeId,
-    phase: ManualPhase,
-    proposal: SlotPosition & { readonly digest: string },
-    request: Message | undefined,
-  ): Message | null;
-  /** Returns whether a message proposes or supports a request for the slot. */
-  concernsSlot(message: Message, slot: SlotPosition): boolean;
+  /** The timer whose expiry makes a server suspect its leader. */
+  readonly suspicionTimer: string;
+  /** Returns the requests in a message, and those that are pending in a server's state. */
+  listRequests(message: Message | undefined, state: unknown): readonly KnownRequest[];
+  /** Returns the phase's messages, or none if the node has yet to receive what they must contain. */
+  create(phase: ManualChoice['phase'], context: ManualMessageContext): readonly Message[];
+  /** Returns whether the player's choices replace this message of the node's correct code. */
+  isWithheld(message: Message, play: ManualPlay): boolean;
   asksForRetransmission(message: Message, slot: SlotPosition): boolean;
 }
 

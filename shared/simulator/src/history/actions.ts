@@ -12,6 +12,7 @@ import {
   contestedSlotSchema,
   faultSchema,
   manualChoiceSchema,
+  manualPlaySchema,
   maxFaults,
 } from '@quorate/runtime/faults';
 import * as v from 'valibot';
@@ -38,6 +39,7 @@ export const simulationActionSchema = v.variant('type', [
   v.object({ type: v.literal('addBreakpoint'), id: name, breakpoint: breakpointSchema }),
   v.object({ type: v.picklist(['removeFaults', 'removeBreakpoints']), ids: listOf(name) }),
   v.object({ type: v.literal('addByzantine'), node, strategy, plan }),
+  v.object({ type: v.literal('play'), node, play: manualPlaySchema }),
   v.object({ type: v.literal('dealRoles'), players: listOf(node), slot: contestedSlotSchema }),
   v.object({ type: v.literal('choose'), node, choice: manualChoiceSchema }),
   /** Removes one Byzantine strategy from a node, or all of them if `strategy` is omitted. */
@@ -137,6 +139,9 @@ function change(
       return cluster.setBreakpoints(cluster.breakpoints.filter(({ id }) => !action.ids.includes(id)));
     case 'addByzantine':
       return cluster.addStrategy(cluster.node(action.node).id, action.strategy, action.plan);
+    case 'play':
+      for (const { to } of action.play.choices) cluster.node(to);
+      return cluster.play(cluster.node(action.node).id, action.play);
     case 'dealRoles':
       return cluster.dealRoles(
         action.players.map((id) => cluster.node(id).id),

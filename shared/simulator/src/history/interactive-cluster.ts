@@ -145,22 +145,39 @@ export class InteractiveCluster extends VirtualCluster<VirtualNetwork> {
     const isActive = (each: ByzantineBehaviour) =>
       each.node === node && each.strategy === strategy && !each.ended;
     const revealed = this.behaviours.find(isActive)?.revealed ?? false;
-    const others = this.behaviours.filter((each) => !isActive(each));
+    // A player who withholds every message would leave the strategy nothing to alter.
+    const others = this.behaviours
+      .filter((each) => !isActive(each))
+      .map((each) => (each.node === node && each.play?.holdsAll ? { ...each, ended: true } : each));
     this.setBehaviours([...others, { node, strategy, plan, revealed, ended: false }]);
+  }
+
+  /**
+   * Lets a person play a node by hand, in place of its other behaviours, or replaces their choices. Throws a
+   * `RangeError` if the protocol does not support that.
+   */
+  play(node: NodeId, play: ManualPlay): void {
+    const isReplaced = (each: ByzantineBehaviour) => each.node === node && each.strategy === 'manual';
+    const others = this.behaviours
+      .map((each) => (each.node === node ? { ...each, ended: true } : each))
+      .filter((each) => !isReplaced(each) && (each.revealed || !each.ended));
+    this.addPlayers(others, [node], play);
   }
 
   /** Replaces the nodes that are played by hand. Throws a `RangeError` if the protocol does not support that. */
   dealRoles(players: readonly NodeId[], slot: ContestedSlot): void {
-    requireSupportedBehaviours(this.options.protocol, ['manual']);
-    const role = {
-      strategy: 'manual',
-      plan: 0,
-      play: { slot, choices: [] },
-      revealed: true,
-      ended: false,
-    } as const;
     const others = this.behaviours.filter(({ play }) => play === undefined);
-    this.setBehaviours([...others, ...[...new Set(players)].map((node) => ({ ...role, node }))]);
+    this.addPlayers(others, [...new Set(players)], { slot, choices: [] });
+  }
+
+  private addPlayers(
+    others: readonly ByzantineBehaviour[],
+    players: readonly NodeId[],
+    play: ManualPlay,
+  ): void {
+    requireSupportedBehaviours(this.options.protocol, ['manual']);
+    const role = { strategy: 'manual', plan: 0, play, revealed: true, ended: false } as const;
+    this.setBehaviours([...others, ...players.map((node) => ({ ...role, node }))]);
   }
 
   /** Records a choice for a node that is played by hand. It has no effect on any other node. */

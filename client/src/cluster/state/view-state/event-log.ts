@@ -1,4 +1,5 @@
 import { clientInstanceName, maxVoters, serverInstanceName } from '@quorate/protocols/core';
+import { requestKnownNote } from '@quorate/runtime/faults';
 import type { StepCause, TraceEvent } from '@quorate/runtime/trace';
 import type { TimelineEvent } from '../timeline/timeline-events.js';
 import { type EventLogItem, maxEventLogItems, type TracedStep, type ViewState } from './state.js';
@@ -78,6 +79,8 @@ export function toEventLogItem(rules: EventLogRules, event: TraceEvent, atMs: nu
         ...toSteps(event),
       };
     case 'note': {
+      // It only supplies the buttons of a person who chooses a node's messages.
+      if (event.code === requestKnownNote) return null;
       const code = `note:${event.code}`;
       const kind = rules.mergeRules?.[code]?.kind;
       const listsNodes = kind === 'reports' || kind === 'responses';

@@ -10,6 +10,7 @@ import { labelsText } from '../../../protocols/common/text.js';
 import { listKnownPlayers } from '../../../workbench/byzantine/manual/ChoiceForm.js';
 import { formatRequest } from '../../../workbench/byzantine/manual/SlotTables.js';
 import {
+  findChosenRequest,
   findRequest,
   listSenders,
   type RequestIndex,
@@ -212,9 +213,7 @@ function listSent(context: Context, node: NodeId, phaseCount: number, nameOf: Na
     (each) => each.node === node && each.play,
   )?.play;
   const findSent = (phase: ManualPhase, to: NodeId) =>
-    play === undefined
-      ? findCorrectVote(inbox, node, phase)
-      : (play.choices.find((choice) => choice.phase === phase && choice.to === to)?.request ?? null);
+    play === undefined ? findCorrectVote(inbox, node, phase) : findChosenRequest(play, phase, to);
   const isKnown = (phase: ManualPhase) =>
     play !== undefined || findSent(phase, node) !== null || !hasRestarted(context, node);
   return manualPhases

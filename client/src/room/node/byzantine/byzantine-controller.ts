@@ -8,7 +8,12 @@
  * tab has changed it since. This file sends the commands, and routes those that arrive.
  */
 import type { NodeId, RunId } from '@quorate/protocols/core';
-import type { ByzantineSpec, ByzantineStrategy } from '@quorate/runtime/faults';
+import type {
+  ByzantineBehaviourName,
+  ByzantineSpec,
+  ByzantineStrategy,
+  ManualPlay,
+} from '@quorate/runtime/faults';
 import { QuorateError } from '../../../api/error.js';
 import type { StudentTask } from '../../../api/lessons.js';
 import type { ByzantineNodeInfo } from '../../../api/types.js';
@@ -80,11 +85,11 @@ export class ByzantineController {
       ...[...partners, self].flatMap((node) => own.map((strategy) => ({ node, strategy }))),
     ].filter((a) => !published.some((b) => a.node === b.node && a.strategy === b.strategy && !b.ended));
     return [...published, ...secret.map((entry) => ({ ...entry, revealed: false, ended: false }))].map(
-      (entry) => ({
-        ...entry,
-        canEnd: !entry.ended && this.#mayEnd(id, entry.node),
-        ...(entry.node === self && play !== undefined && { play }),
-      }),
+      (entry) => {
+        const played = entry.node === self ? play : sent.find(({ node }) => node === entry.node)?.spec?.play;
+        const canEnd = !entry.ended && this.#mayEnd(id, entry.node);
+        return { ...entry, canEnd, ...(played !== undefined && { play: played }) };
+      },
     );
   }
 
@@ -105,6 +110,20 @@ export class ByzantineController {
       });
     };
     this.#enqueue(done, add);
+  }
+
+  /** Replaces a node's behaviour with a player's choices. After a failure, this tab's record has the earlier ones. */
+  play(run: RunEntry, node: NodeId, play: ManualPlay, done: DoneCallback): void {
+    const problem = this.#checkRequest(run, node, 'manual');
+    if (problem !== null) return done(problem);
+    if (!this.#context.reachability.isPresent(node)) return done(createAbsentError(node));
+    this.#enqueue(done, (ended) => {
+      const before = this.#getKnownSpec(run, node);
+      this.#set(run, node, { strategies: ['manual'], plan: 0, colluders: [], play }, false, (error) => {
+        if (error === null) return this.#records.save(ended);
+        this.#set(run, node, before, true, () => this.#records.save(() => ended(error)));
+      });
+    });
   }
 
   /**
@@ -154,7 +173,7 @@ export class ByzantineController {
     });
   }
 
-  #checkRequest(run: RunEntry, node: NodeId, added?: ByzantineStrategy): QuorateError | null {
+  #checkRequest(run: RunEntry, node: NodeId, added?: ByzantineBehaviourName): QuorateError | null {
     const { settings, document, self } = this.#context;
     if (settings === null)
       return new QuorateError('watching', 'This page is only an observer and has no node.');
@@ -280,6 +299,8 @@ export class ByzantineController {
         const kept = spec && {
           ...spec,
           colluders: spec.colluders.filter((each) => run.voters.includes(each)),
+          // The old run's requests are gone.
+          ...(spec.play && { play: { ...spec.play, slot: null, choices: [] } }),
         };
         if (node === this.#context.self && run.running) this.own.apply(run, by, kept);
         else this.#records.put({ run: run.id, node, by, spec: kept });

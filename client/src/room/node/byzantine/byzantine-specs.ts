@@ -18,7 +18,7 @@ export function checkByzantineStrategy(
   if (!run.servers.includes(node))
     return new QuorateError('unknown-node', `${node} has no server in that run, so it cannot be Byzantine.`);
   const known = getSupportedStrategies(findManifest(run.protocol));
-  if (known.some((each) => each === strategy)) return null;
+  if (strategy === 'manual' ? run.protocol === 'pbft' : known.includes(strategy)) return null;
   return new QuorateError(
     'bad-fault',
     `${run.protocol} does not support the strategy ${strategy}: use ${known.join(', ')}.`,

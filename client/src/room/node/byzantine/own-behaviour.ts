@@ -179,7 +179,9 @@ export class OwnBehaviour {
     if (run === null || this.#isPublishing) return;
     const spec = this.getSpec(run.id);
     const end = findEndAnnouncement(run, self, spec);
-    const isRoleKnown = run.revealed.some(({ node, strategy }) => node === self && strategy === 'manual');
+    const isRoleKnown = run.revealed.some(
+      ({ node, strategy, ended }) => node === self && strategy === 'manual' && !ended,
+    );
     const isRoleDue = spec?.strategies.includes('manual') === true && !isRoleKnown && !isRunSecret(run);
     if (end === null && !isRoleDue) return;
     this.#isPublishing = true;

@@ -5,7 +5,7 @@ import { Button } from '../../../ui/Button.js';
 import { useStores } from '../../stores/index.js';
 import { manualText, phaseNames } from '../text.js';
 import { formatRequest } from './SlotTables.js';
-import { listOfferedChoices } from './slot-messages.js';
+import { findChosenRequest, listOfferedChoices } from './slot-messages.js';
 import './manual.css';
 
 /** Returns the nodes that are played by hand, as far as this page may know. */
@@ -23,8 +23,7 @@ export function ChoiceForm({ player, phase }: { readonly player: NodeId; readonl
   const play = cluster.byzantineNodes.value.find((each) => each.node === player && each.play)?.play;
   const offered = listOfferedChoices(voters, listKnownPlayers(cluster), player, phase);
   if (play === undefined || offered.length === 0) return null;
-  const findChosen = (of: ManualPhase, to: NodeId) =>
-    play.choices.find((choice) => choice.phase === of && choice.to === to)?.request ?? null;
+  const findChosen = (of: ManualPhase, to: NodeId) => findChosenRequest(play, of, to);
   const firstPhase = player === voters[0] ? 'PrePrepare' : 'Prepare';
   const title = text.messageFrom(phaseNames[phase], roster.nameOf(player));
   return (

@@ -3,6 +3,7 @@ import {
   type ContestedSlot,
   type ManualChoice,
   type ManualPhase,
+  type ManualPlay,
   manualPhases,
 } from '@quorate/runtime/faults';
 import type { TraceEvent } from '@quorate/runtime/trace';
@@ -12,6 +13,8 @@ import type { TraceEvent } from '@quorate/runtime/trace';
 /** The position of a request in `ContestedSlot.digests`. */
 export type RequestIndex = 0 | 1;
 export const requestIndexes: readonly RequestIndex[] = [0, 1];
+
+export type RequestChoice = Exclude<ManualChoice, { phase: 'ViewChange' }>;
 
 export type SlotMessage = {
   readonly phase: ManualPhase;
@@ -41,7 +44,7 @@ export function listOfferedChoices(
   players: readonly NodeId[],
   player: NodeId,
   phase: ManualPhase,
-): readonly { readonly to: NodeId; readonly alternatives: readonly ManualChoice[] }[] {
+): readonly { readonly to: NodeId; readonly alternatives: readonly RequestChoice[] }[] {
   if (!listSenders(replicas, phase).includes(player)) return [];
   return replicas
     .filter((to) => !players.includes(to))
@@ -49,6 +52,16 @@ export function listOfferedChoices(
       to,
       alternatives: [...requestIndexes, null].map((request) => ({ phase, to, request })),
     }));
+}
+
+/** Returns the request that a player has chosen for one recipient, or null if they send nothing. */
+export function findChosenRequest(
+  { choices }: ManualPlay,
+  phase: RequestChoice['phase'],
+  to: NodeId,
+): RequestIndex | null {
+  const request = choices.find((choice) => choice.phase === phase && choice.to === to)?.request;
+  return typeof request === 'number' ? request : null;
 }
 
 /** Returns the request named in a message, or null if there is no such message. */

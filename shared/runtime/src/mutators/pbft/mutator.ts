@@ -17,43 +17,12 @@ import {
   type ReplyMessage,
 } from '@quorate/protocols/pbft/messages.js';
 import type { PbftState } from '@quorate/protocols/pbft/state.js';
-import type {
-  ManualMessageBuilder,
-  MessageMutator,
-  MutationContext,
-  MutationKind,
-} from '../../faults/index.js';
+import type { MessageMutator, MutationContext, MutationKind } from '../../faults/index.js';
 import { describeEntry } from '../../store/index.js';
 import { haveDifferentValues } from '../values.js';
 import { createForgedStatement, createOwnStatement, randomDigest } from './fake-statements.js';
+import { pbftManualMessages } from './manual-messages.js';
 import { mutateNewView, mutateViewChange, rememberMessageForFakeViewChange } from './mutate-views.js';
-
-/** Builds the messages of a replica that is played by hand. Each of its batches holds one request. */
-const pbftManualMessages: ManualMessageBuilder<PbftMessage> = {
-  getRequestDigest: (message) => (message.type === 'request' ? computeBatchDigest([message.request]) : null),
-
-  create(self, phase, { epoch: view, sequence, digest }, received) {
-    const body: ProposalBody = { view, sequence, digest };
-    switch (phase) {
-      case 'PrePrepare': {
-        // A PRE-PREPARE carries the client's signed request, which a replica cannot forge.
-        if (received?.type !== 'request') return null;
-        const prePrepare = createOwnStatement({ self }, 'pre-prepare', body);
-        return { type: 'prePrepare', prePrepare, batch: [received.request] };
-      }
-      case 'Prepare':
-        return { type: 'prepare', prepare: createOwnStatement({ self }, 'prepare', body) };
-      case 'Commit':
-        return { type: 'commit', ...body };
-    }
-  },
-
-  concernsSlot: (message, slot) =>
-    listProposals(message).some(({ view, sequence }) => view === slot.epoch && sequence === slot.sequence),
-
-  asksForRetransmission: (message, { epoch, sequence }) =>
-    message.type === 'status' && message.view === epoch && message.open <= sequence,
-};
 
 /** The message mutator that Byzantine nodes use to corrupt PBFT messages. */
 export const pbftMutator: Required<Omit<MessageMutator<PbftMessage>, 'isCopyAltered'>> = {
@@ -64,21 +33,6 @@ export const pbftMutator: Required<Omit<MessageMutator<PbftMessage>, 'isCopyAlte
   corrupt: mutate,
   manual: pbftManualMessages,
 };
-
-function listProposals(message: PbftMessage): readonly ProposalBody[] {
-  switch (message.type) {
-    case 'prePrepare':
-      return [message.prePrepare.body];
-    case 'prepare':
-      return [message.prepare.body];
-    case 'commit':
-      return [message];
-    case 'commitReport':
-      return message.proposals;
-    default:
-      return [];
-  }
-}
 
 function findProposer(message: PbftMessage, voters: readonly NodeId[]): NodeId | null {
   const primaryOf = (view: Epoch): NodeId | null => voters[view % voters.length] ?? null;

@@ -17,6 +17,7 @@ import {
   type BreakpointWithId,
   isPauseTriggerEvent,
   isSecrecyHold,
+  type TurnEvent,
 } from './breakpoint.js';
 
 /** An outgoing message of the server, before it is mutated, signed and framed. */
@@ -84,7 +85,7 @@ export class BreakpointTable {
   /** Holds an outgoing message if a breakpoint matches it. Returns false if the caller should send it. */
   holdMessage(outgoing: OutgoingMessage): boolean {
     const matches = this.findSendBreakpoints(outgoing);
-    if (matches.length === 0) return false;
+    if (matches.length === 0 || this.outbound.isWithheldByPlayer(outgoing.message)) return false;
     const isFull = this.heldMessages.length >= maxHeldMessages;
     if (isFull) this.run.tracer.overflow(serverInstanceName, outgoing.to);
     else this.withhold(outgoing, matches);
@@ -192,20 +193,37 @@ export class BreakpointTable {
   }
 
   private findSendBreakpoints({ to, message }: Omit<OutgoingMessage, 'target'>): readonly BreakpointWithId[] {
-    return this.entries.filter(
-      ({ breakpoint: { on } }) =>
+    const { protocol } = this.run.spec;
+    return this.entries.filter(({ breakpoint: { on } }) => {
+      if (on.event === 'turn') return awaitsTurn(on, protocol.describe(message));
+      return (
         on.event === 'send' &&
         (on.to?.includes(to) ?? true) &&
         on.exceptTo?.includes(to) !== true &&
-        matchesMessage(on, this.run.spec.protocol.describe(message)),
-    );
+        matchesMessage(on, protocol.describe(message))
+      );
+    });
   }
 
   private findTimerHold(timer: string): BreakpointWithId | undefined {
-    return this.entries.find(
-      ({ breakpoint: { action, on } }) => action === 'hold' && on.event === 'timeout' && on.timer === timer,
+    return this.entries.find(({ breakpoint: { action, on } }) =>
+      on.event === 'turn'
+        ? this.isTimerInTurn(on, timer)
+        : action === 'hold' && on.event === 'timeout' && on.timer === timer,
     );
   }
+
+  /** A server that lags behind the turn's sequence number keeps the timers with which it catches up. */
+  private isTimerInTurn(turn: TurnEvent, timer: string): boolean {
+    const { loops, spec } = this.run;
+    const own = loops.get(serverInstanceName)?.observe();
+    if (own?.slots === undefined || own.epoch < turn.epoch) return false;
+    return timer === spec.protocol.mutator?.manual?.suspicionTimer || own.slots.executed + 1 >= turn.sequence;
+  }
+}
+
+function awaitsTurn(turn: TurnEvent, { kind, epoch, summary }: MessageDisplayInfo): boolean {
+  return turn.kinds.includes(kind) && epoch >= turn.epoch && Number(summary['sequence']) >= turn.sequence;
 }
 
 function matchesMessage(

@@ -33,6 +33,19 @@ const holdableEvents = [
 /** A node's reports to other tabs: its trace, its summary and its evidence of equivocation. */
 const reportEvent = v.strictObject({ event: v.literal('report') });
 
+/**
+ * The turn of a person who plays a node by hand. From this view and sequence number on, every server withholds its
+ * timeouts and its messages of these `kinds`.
+ */
+const turnEvent = v.strictObject({
+  event: v.literal('turn'),
+  player: name,
+  epoch: CounterSchema,
+  sequence: CounterSchema,
+  kinds: v.pipe(v.array(name), v.maxLength(4), v.readonly()),
+});
+export type TurnEvent = v.InferOutput<typeof turnEvent>;
+
 const eventSchema = v.variant('event', [
   ...holdableEvents,
   v.strictObject({ event: v.literal('receive'), ...messageFilter, from: nodes }),
@@ -64,7 +77,7 @@ const scope = {
 export const breakpointSchema = v.variant('action', [
   v.strictObject({
     action: v.literal('hold'),
-    on: v.variant('event', [...holdableEvents, reportEvent]),
+    on: v.variant('event', [...holdableEvents, reportEvent, turnEvent]),
     ...scope,
   }),
   v.strictObject({ action: v.picklist(['pause', 'crash']), on: eventSchema, ...scope }),
@@ -73,7 +86,7 @@ export const breakpointSchema = v.variant('action', [
 /** A breakpoint of the form `{action, on, nodes?, untilResume?}`. See "Breakpoints" in the API guide. */
 export type Breakpoint = v.InferOutput<typeof breakpointSchema>;
 export type BreakpointEvent = v.InferOutput<typeof eventSchema>;
-/** The sending of a message or a report, or the expiry of a timer. A breakpoint can hold back only these events. */
+/** The sending of a message or a report, the expiry of a timer, or a player's turn. A breakpoint can hold back only these events. */
 export type HoldableEvent = Extract<Breakpoint, { action: 'hold' }>['on'];
 /** A breakpoint together with the id that is used to remove it. An id is never reused. */
 export type BreakpointWithId = { readonly id: string; readonly breakpoint: Breakpoint };

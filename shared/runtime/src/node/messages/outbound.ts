@@ -6,6 +6,7 @@ import {
   nextUint32,
   type Reason,
   serverInstanceName,
+  truncateText,
 } from '@quorate/protocols/core';
 import {
   type AdversarySpec,
@@ -13,9 +14,10 @@ import {
   type ChosenMessage,
   ManualAdversary,
   type ManualPlay,
+  requestKnownNote,
   requireSupportedBehaviours,
 } from '../../faults/index.js';
-import { formatMessageId } from '../../trace/index.js';
+import { formatMessageId, maxCommandTextLength } from '../../trace/index.js';
 import { encodeFrame } from '../../wire/index.js';
 import { maxOutboxMessages } from '../limits.js';
 import type { RunServices } from '../run-services.js';
@@ -84,13 +86,33 @@ export class OutboundPipeline {
     }
     this.manualAdversary ??= new ManualAdversary(node.self, builder, play);
     this.manualAdversary.play = play;
+    this.collectRequests(undefined);
     // A node that is starting receives its breakpoints after its Byzantine behaviour.
     node.clock.schedule(0, () => this.sendChosenMessages());
   }
 
+  /** Stores the requests that this node's player can choose from. A player without a dealt slot finds them in the trace. */
+  private collectRequests(message: unknown): void {
+    const adversary = this.manualAdversary;
+    if (adversary?.play.holdsAll !== true) return void adversary?.collectRequests(message, undefined);
+    for (const { digest, client, value } of adversary.collectRequests(message, this.serverState)) {
+      if (value === null) continue;
+      const data = { digest, client, value: truncateText(value, maxCommandTextLength) };
+      this.run.tracer.trace(serverInstanceName, { type: 'note', code: requestKnownNote, data });
+    }
+  }
+
+  /** Returns whether this node's player withholds every message of this type. */
+  isWithheldByPlayer(message: unknown): boolean {
+    const play = this.manualAdversary?.play;
+    return (
+      play?.holdsAll === true && this.run.spec.protocol.mutator?.manual?.isWithheld(message, play) === true
+    );
+  }
+
   /** Sends the messages that this node's player has chosen, except for those that a breakpoint withholds. */
   sendChosenMessages(): void {
-    for (const { to, message } of this.manualAdversary?.takeDueMessages(this.isHeld) ?? [])
+    for (const { to, message } of this.manualAdversary?.takeDueMessages(this.serverState, this.isHeld) ?? [])
       this.sign(serverInstanceName, to, serverInstanceName, message);
   }
 
@@ -103,6 +125,10 @@ export class OutboundPipeline {
     reasons?: readonly Reason[],
   ): void {
     for (const each of this.intercept(name, to, message)) this.sign(name, to, target, each, reasons);
+    if (this.manualAdversary?.play.holdsAll !== true) return;
+    // The step may have taken a request from this node's own client, or completed what a NEW-VIEW needs.
+    this.collectRequests(message);
+    this.sendChosenMessages();
   }
 
   /** Returns the messages that this node's Byzantine behaviour, if any, sends in place of a process's message. */
@@ -118,6 +144,7 @@ export class OutboundPipeline {
   observe(from: NodeId, message: unknown): void {
     if (this.adversary === null) return;
     this.adversary.observe(message, this.serverState);
+    this.collectRequests(message);
     this.manualAdversary?.onReceive(from, message);
     this.sendChosenMessages();
   }
