@@ -51,12 +51,13 @@ function startGame(positions: readonly number[], seed = 1, options: object = {})
       digests: [findDigest(first), findDigest(second)],
     }),
     listViews: () => correct.map((node) => history.cluster.observed(node)?.epoch ?? 0),
-    listLogs: () =>
-      correct.map((node) =>
-        readEvents().flatMap((event) =>
-          event.type === 'delivery' && event.node === node ? event.digest : [],
-        ),
-      ),
+    /** Returns whether two correct replicas have had different stores at the same index. */
+    hasFork: (): boolean => {
+      const applied = readEvents()
+        .filter((event) => event.type === 'applied')
+        .filter(({ node }) => correct.includes(node));
+      return applied.some((a) => applied.some((b) => a.last === b.last && a.digest !== b.digest));
+    },
     listReasons: (node: NodeId) =>
       readEvents().flatMap((event) =>
         event.type === 'delivered' && event.node === node
@@ -64,10 +65,6 @@ function startGame(positions: readonly number[], seed = 1, options: object = {})
           : [],
       ),
   };
-}
-
-function hasFork(logs: readonly (readonly string[])[]): boolean {
-  return logs.some((log) => logs.some((other) => log.some((entry, i) => entry !== (other[i] ?? entry))));
 }
 
 test('a random player never breaks agreement alone, and the cluster recovers once the player stops', () => {
@@ -105,11 +102,10 @@ test('a random player never breaks agreement alone, and the cluster recovers onc
     }
     history.perform({ type: 'clearFaults' });
     history.advance(8_000);
-    const logs = game.listLogs();
     expect(history.cluster.monitor.violations, `seed ${seed}`).toEqual([]);
     expect(new Set(correct.map((node) => history.cluster.observed(node)?.appliedIndex)).size).toBe(1);
-    expect(hasFork(logs), `seed ${seed}`).toBe(false);
-    expect(logs[0]?.length, `seed ${seed}`).toBeGreaterThan(1);
+    expect(game.hasFork(), `seed ${seed}`).toBe(false);
+    expect(history.cluster.observed(correct[0] ?? '')?.appliedIndex, `seed ${seed}`).toBeGreaterThan(1);
     expect(game.readEvents().filter((event) => event.type === 'crashed' && event.why !== '')).toEqual([]);
     for (const code of correct.flatMap(game.listReasons)) seen.add(code);
   }
@@ -119,13 +115,13 @@ test('a random player never breaks agreement alone, and the cluster recovers onc
 });
 
 test('two players break agreement among four', () => {
-  const { history, ada, jun, correct, play, getSlot, listLogs } = startGame([0, 1]);
+  const { history, ada, jun, correct, play, getSlot, hasFork } = startGame([0, 1]);
   const split = (phase: 'PrePrepare' | 'Prepare' | 'Commit') =>
     correct.map((to, i): ManualChoice => ({ phase, to, request: i === 0 ? 0 : 1 }));
   play(ada, getSlot(0), [...split('PrePrepare'), ...split('Commit')]);
   play(jun, getSlot(0), [...split('Prepare'), ...split('Commit')]);
   history.advance(50);
-  expect(hasFork(listLogs())).toBe(true);
+  expect(hasFork()).toBe(true);
 });
 
 test('the backups wait during a turn, and replace a primary that has sent nothing after it', () => {
