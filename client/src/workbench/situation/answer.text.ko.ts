@@ -32,6 +32,9 @@ export const situationAnswer: typeof answerText.value = {
   },
   paxos: {
     none: '아직 선택된 값이 없습니다.',
+    noneHeld:
+      '같은 제안 번호로 값을 가진 정족수가 없습니다. 이 규칙에서는 선택된 값이 덮어써졌을 수도 있습니다.',
+    several: (values) => `${values.map((value) => `“${value}”`).join(', ')} 모두 선택되어 합의가 깨졌습니다.`,
     chosen: (value) => `${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다.`,
     maybe: (value) => `${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었을 수도 있습니다.`,
     rule: (quorum, nodes) => `수락자 ${nodes}개 중 ${quorum}개가 같은 제안 번호로 수락하면 값이 선택됩니다.`,

@@ -37,6 +37,10 @@ export const answerText = defineText('situationAnswer', {
   },
   paxos: {
     none: 'No value is chosen yet.',
+    noneHeld:
+      'No quorum holds a value under one ballot. With these rules, a chosen one may have been overwritten.',
+    several: (values: Names) =>
+      `${joinNames(values.map((value) => `“${value}”`))} are ${values.length > 2 ? 'all' : 'both'} chosen, which violates agreement.`,
     chosen: (value: string) => `“${value}” is chosen.`,
     maybe: (value: string) => `“${value}” may have been chosen.`,
     rule: (quorum: number, nodes: number) =>

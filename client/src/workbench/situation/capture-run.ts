@@ -1,4 +1,4 @@
-import { safetyRules } from '@quorate/protocols/core';
+import { readRuleChanges } from '@quorate/protocols/core';
 import { byzantineStrategies } from '@quorate/runtime/faults';
 import {
   type CaptureObstacle,
@@ -7,15 +7,12 @@ import {
   type Situation,
 } from '@quorate/runtime/situation';
 import { writeSituation } from '@quorate/runtime/situation-text';
-import * as v from 'valibot';
 import { isLinkCut } from '../../api/majorities.js';
 import type { ViewState } from '../../cluster/state/view-state/state.js';
 import { hasHiddenWord, redact } from '../../ui/redaction/redact.js';
 import { listAnnouncements } from '../announcements.js';
 import { getQuorumConfig } from '../run-protocol.js';
 import type { Stores } from '../stores/index.js';
-
-const DisabledRulesSchema = v.object({ unsafeDisabledRules: v.array(v.picklist(safetyRules)) });
 
 /** Returns the displayed moment of the displayed run as a situation, or what prevents that. */
 export function captureDisplayedRun(stores: Stores): Situation | CaptureObstacle {
@@ -39,7 +36,7 @@ export function captureDisplayedRun(stores: Stores): Situation | CaptureObstacle
     protocol: protocol ?? '',
     // The question was about the typed start.
     question: null,
-    disabledRules: v.is(DisabledRulesSchema, options) ? options.unsafeDisabledRules : [],
+    ...readRuleChanges(options),
     voters,
     findValue: (index, epoch) =>
       (start && findEntryValue(start.situation, index, epoch)) ?? findTracedValue(view, index, epoch),

@@ -78,7 +78,8 @@ function describeRaft(situation: Situation, { quorum, candidates, commonEntries 
   };
 }
 
-function describePaxos(situation: Situation, { quorum, chosen, proposals }: PaxosAnswer): AnswerWords {
+function describePaxos(situation: Situation, answer: PaxosAnswer): AnswerWords {
+  const { quorum, chosen, alsoChosen, mayHaveLostChoice, proposals } = answer;
   const { paxos: text, noQuorum } = answerText.value;
   const quote = (value: string): string => markUpUserText(redact(value));
   const rule = text.rule(quorum, situation.nodes.length);
@@ -98,7 +99,8 @@ function describePaxos(situation: Situation, { quorum, chosen, proposals }: Paxo
     cases: varies ? cases : [],
     scope: text.scope,
   });
-  if (chosen === null) return conclude(text.none);
+  if (chosen === null) return conclude(mayHaveLostChoice ? text.noneHeld : text.none);
+  if (alsoChosen.length > 0) return conclude(text.several([chosen.value, ...alsoChosen].map(quote)));
   const [value, acceptors] = [quote(chosen.value), listNames(situation, chosen.acceptors)];
   return chosen.isCertain
     ? conclude(text.chosen(value), text.accepted(acceptors, chosen.ballot))

@@ -39,6 +39,10 @@ export const situationProblems: typeof situationProblemsText.value = {
     `${topic(text)} 이 프로토콜에서 끌 수 있는 규칙이 아닙니다. ${listKnown(known)}`,
   unknownStrategy: ({ text, known }) =>
     `${topic(text)} 이 프로토콜에 없는 비잔틴 행동입니다. ${listKnown(known)}`,
+  fixedQuorum: ({ text, protocol }) =>
+    `${topic(text)} “protocol: ${protocol}”에서 정할 수 없습니다. Raft와 PBFT에서는 “정족수”를, Paxos에서는 “q1”과 “q2”도 정할 수 있습니다.`,
+  quorumSize: ({ size, nodes }) =>
+    `노드가 ${nodes}개이면 정족수는 ${size}개일 수 없습니다. 1부터 ${nodes}까지의 수를 적으세요.`,
   invalidPartition: () => '“partition: S1 S2 | S3”처럼 모든 노드를 어느 한쪽에만 넣으세요.',
   firstIndex: ({ index }) =>
     `로그는 인덱스 ${josa(`${index}`, '이/가')} 아니라 1에서 시작합니다. 앞의 엔트리를 채우거나 번호를 1부터 매기세요.`,
@@ -72,12 +76,14 @@ export const situationProblems: typeof situationProblemsText.value = {
     `${both(problem)} ${problem.index}번 엔트리의 임기(${problem.term})가 같은데 ${problem.differsAt}번 엔트리가 다릅니다. 로그 일치(Log Matching)에 따르면 그 앞의 엔트리는 모두 같아야 합니다.`,
   twoLeaders: (problem) =>
     `${both(problem)} 둘 다 임기 ${problem.term}의 엔트리가 있는데 ${problem.differsAt}번 엔트리가 다릅니다. 한 임기의 리더는 하나이고, 로그 일치(Log Matching)에 따라 두 로그 모두 그 리더의 로그와 같아야 합니다.`,
+  untypableValues: (problem) =>
+    `${both(problem)} 임기 ${problem.term}의 ${problem.index}번 엔트리 값이 서로 다릅니다. 이 규칙에서는 가능하지만 입력할 수는 없습니다. 그 전 상황에서 시작해 두 리더를 모두 뽑아 보세요.`,
   twoValues: (problem) =>
     `${both(problem)} 임기 ${problem.term}의 ${problem.index}번 엔트리 값이 서로 다릅니다. 로그 일치(Log Matching)에 따르면 인덱스와 임기가 같은 엔트리는 값도 같습니다.`,
   termWithoutMajority: ({ term, count, needed }) =>
-    `임기 ${term}의 엔트리가 있으니 과반수인 노드 ${needed}개가 그 리더를 뽑았어야 합니다. 그런데 그 임기에 이른 노드가 ${count}개뿐입니다.`,
+    `임기 ${term}의 엔트리가 있으니 정족수인 노드 ${needed}개가 그 리더를 뽑았어야 합니다. 그런데 그 임기에 이른 노드가 ${count}개뿐입니다.`,
   termWithoutVotes: ({ term }) =>
-    `임기 ${term}의 엔트리가 있으니 리더가 있었어야 합니다. 그런데 적힌 투표로는 그 임기에 과반수를 얻은 노드가 없습니다.`,
+    `임기 ${term}의 엔트리가 있으니 리더가 있었어야 합니다. 그런데 적힌 투표로는 그 임기에 정족수를 얻은 노드가 없습니다.`,
   electionRestriction: ({ term }) =>
     `임기 ${term}의 리더는 뽑힐 수 없었습니다. 로그가 더 최신인 노드가 많아서 선거 제한(election restriction)에 걸립니다.`,
   voteWithoutTerm: () => '임기 0에는 투표가 없습니다. “term 1”처럼 투표한 임기를 쓰세요.',
@@ -89,9 +95,9 @@ export const situationProblems: typeof situationProblemsText.value = {
   twoProposals: (problem) =>
     `${both(problem)} ${problem.ballot}번 제안에서 서로 다른 값을 수락했습니다. 제안 번호 하나에는 값이 하나뿐입니다.`,
   ballotWithoutMajority: ({ ballot, count, needed }) =>
-    `${ballot}번 제안이 수락되었으니 과반수인 노드 ${needed}개가 먼저 약속했어야 합니다. 그런데 ${ballot}번 이상을 약속한 노드가 ${count}개뿐입니다.`,
+    `${ballot}번 제안이 수락되었으니 정족수인 노드 ${needed}개가 먼저 약속했어야 합니다. 그런데 ${ballot}번 이상을 약속한 노드가 ${count}개뿐입니다.`,
   valueNotAdopted: ({ ballot, earlier, value }) =>
-    `${ballot}번 제안의 값은 “${value}”일 수밖에 없습니다. ${earlier}번보다 높은 번호를 약속한 어느 과반수에나 ${earlier}번 제안을 수락한 노드가 있고, 제안자는 번호가 가장 높은 수락된 값을 이어받습니다.`,
+    `${ballot}번 제안의 값은 “${value}”일 수밖에 없습니다. ${earlier}번보다 높은 번호를 약속한 어느 정족수에나 ${earlier}번 제안을 수락한 노드가 있고, 제안자는 번호가 가장 높은 수락된 값을 이어받습니다.`,
 
   zxidOrder: ({ zxid, previous }) =>
     `${previous} 다음에 ${josa(zxid, '이/가')} 옵니다. 히스토리에서 zxid는 항상 커집니다.`,

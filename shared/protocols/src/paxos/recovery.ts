@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import { CounterSchema, type DiskContents } from '../core/index.js';
+import { CounterSchema, type DiskContents, isRuleDisabled } from '../core/index.js';
 import { acceptorStorageKey } from './acceptor.js';
 import { chosenValueStorageKey, scheduleChosenValuePoll, toApplicationDelivery } from './learner.js';
 import { proposalSchema } from './messages.js';
 import { proposerStorageKey } from './proposer.js';
-import type { PaxosStepContext } from './step.js';
+import { type PaxosStepContext, persistValue } from './step.js';
 
 const diskSchema = v.object({
   [acceptorStorageKey]: v.optional(
@@ -28,6 +28,10 @@ export function restorePaxosStateFromDisk(step: PaxosStepContext, disk: DiskCont
   const stored = v.parse(diskSchema, disk.values);
   acceptor.promised = stored.acceptor.promised;
   acceptor.accepted = stored.acceptor.accepted;
+  // A situation may have put a promise on the disk. The acceptor keeps it, but only until it restarts.
+  const saved = { promised: acceptor.accepted?.ballot ?? 0, accepted: acceptor.accepted };
+  if (acceptor.promised > saved.promised && isRuleDisabled(state, 'save-promises'))
+    persistValue(step, acceptorStorageKey, saved);
   proposer.lastBallot = stored.proposer;
   if (acceptor.accepted !== null) learner.accepted[self] = acceptor.accepted;
   for (const peer of voters) if (peer !== self) effects.push({ type: 'connect', peer });

@@ -10,6 +10,7 @@ import {
   type ApplyResult,
   addDecidingReason,
   type Effect,
+  isRuleDisabled,
   mayAdoptPeerCounter,
   type NodeId,
   type Process,
@@ -60,6 +61,7 @@ import {
   electionTimerName,
   explain,
   heartbeatTimerName,
+  persistHardState,
   type RaftStepContext,
   resetElectionTimer,
   send,
@@ -85,6 +87,8 @@ function handle(step: RaftStepContext, event: ProcessEvent<RaftMessage>): void {
   switch (event.type) {
     case 'start':
       recoverRaftState(state, event.disk);
+      // A situation may have put a vote on the disk. The node keeps to it, but only until it restarts.
+      if (state.votedFor !== null && isRuleDisabled(state, 'save-vote')) persistHardState(step);
       return resetElectionTimer(step, state.currentTerm === 0);
     case 'deliver':
       // Ignore an InstallSnapshot message that arrives without snapshot data.

@@ -1,6 +1,6 @@
-import { type AnyProtocolManifest, type SafetyRule, safetyRules } from '@quorate/protocols/core';
+import type { AnyProtocolManifest } from '@quorate/protocols/core';
 import { getSupportedStrategies } from '../faults/index.js';
-import { canDisableRule, situationLimits } from '../situation/index.js';
+import { situationLimits } from '../situation/index.js';
 import { refuse } from './problems.js';
 import { createNodeDraft, type Draft, type NodeDraft, type Setting } from './syntax/draft.js';
 import { foldKeyword, isNothing, nodeKeywords, nodeNoun } from './syntax/keywords.js';
@@ -208,37 +208,4 @@ export function readPartition(setting: Setting | undefined, nodes: readonly Node
   const isValid =
     all.length === nodes.length && new Set(all).size === all.length && sides.every((side) => side.length > 0);
   return isValid ? sides : refuse(line, { kind: 'invalidPartition' });
-}
-
-/** Reads `election-restriction, deduplication` or `no election restriction`. */
-export function readDisabledRules(setting: Setting | undefined, manifest: AnyProtocolManifest): SafetyRule[] {
-  if (setting === undefined || setting.tokens.every(isNothing)) return [];
-  const known = safetyRules.filter((rule) => canDisableRule(manifest, rule));
-  const tokens = setting.tokens.flatMap((token) => (token.kind === 'group' ? token.tokens : [token]));
-  const words = tokens.filter(
-    ({ kind, text }) => kind !== 'mark' && !/^(?:no|off|without|and|the|disabled)$/i.test(text),
-  );
-  const rules = new Set<SafetyRule>();
-  let pending: Token[] = [];
-  for (const word of words) {
-    pending.push(word);
-    const folded = foldKeyword(joinTokens(pending));
-    if (!known.some((rule) => foldKeyword(rule).startsWith(folded)))
-      refuse(setting.line, {
-        kind: 'unknownRule',
-        text: joinTokens(words.slice(words.indexOf(pending[0] ?? word))),
-        known,
-      });
-    const rule = known.find((each) => foldKeyword(each) === folded);
-    if (rule === undefined) continue;
-    rules.add(rule);
-    pending = [];
-  }
-  if (pending.length > 0 || rules.size === 0)
-    refuse(setting.line, {
-      kind: 'unknownRule',
-      text: joinTokens(pending.length > 0 ? pending : tokens),
-      known,
-    });
-  return known.filter((rule) => rules.has(rule));
 }

@@ -29,6 +29,8 @@ export type ProblemValues = {
   unknownProtocol: Quotation & { readonly known: readonly string[] };
   unknownRule: Quotation & { readonly known: readonly string[] };
   unknownStrategy: Quotation & { readonly known: readonly string[] };
+  fixedQuorum: Quotation & { readonly protocol: string };
+  quorumSize: { readonly size: number; readonly nodes: number };
   invalidPartition: NoValues;
   firstIndex: { readonly index: number };
   unalignedRow: NoValues;
@@ -46,6 +48,7 @@ export type ProblemValues = {
   foreignState: Quotation & { readonly protocol: string };
   untypableState: { readonly protocol: string };
   certificates: NoValues;
+  untypableValues: Conflict & { readonly index: number; readonly term: number };
 
   // Raft
   decreasingTerms: { readonly index: number; readonly term: number; readonly previous: number };

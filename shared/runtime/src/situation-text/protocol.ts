@@ -24,7 +24,7 @@ const protocolOfField: { readonly [Name in FieldName]: ProtocolName | null } = {
 
 /** Returns the protocol that the text names, or else the one that its state shows, or else the default. */
 export function chooseProtocol(
-  { settings, nodes, sharedFields }: Draft,
+  { settings, nodes, sharedFields, quorums }: Draft,
   defaultProtocol: string,
 ): ProtocolName {
   const setting = settings.get('protocol');
@@ -38,6 +38,7 @@ export function chooseProtocol(
   const names = [...sharedFields.keys(), ...nodes.flatMap(({ fields }) => [...fields.keys()])];
   const [shown] = names.flatMap((name) => protocolOfField[name] ?? []);
   if (shown !== undefined) return shown;
+  if (quorums.some(({ option }) => option !== 'quorumSize')) return 'paxos';
   if (nodes.some(hasTimeline) || (defaultProtocol === 'paxos' && nodes.some(looksLikeAcceptor)))
     return 'paxos';
 

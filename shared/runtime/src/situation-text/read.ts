@@ -1,9 +1,10 @@
-import { assert } from '@quorate/protocols/core';
+import { assert, hasChangedQuorum, judgeQuorums } from '@quorate/protocols/core';
 import { findManifest, type ProtocolName } from '@quorate/protocols/manifest';
 import { type Situation, situationLimits } from '../situation/index.js';
-import { listNodes, readDisabledRules, readPartition } from './cluster.js';
+import { listNodes, readPartition } from './cluster.js';
 import { collectProblem, refuse, type SituationProblem } from './problems.js';
 import { chooseProtocol } from './protocol.js';
+import { readDisabledRules, readQuorumSizes } from './rule-changes.js';
 import type { StateReader } from './states/common.js';
 import { paxosReader } from './states/paxos.js';
 import { raftReader } from './states/raft.js';
@@ -50,8 +51,13 @@ function resolveDraft(draft: Draft, defaultProtocol: string): Situation {
   const nodes = listNodes(draft, manifest);
   for (const node of nodes) checkFields(node, protocol);
   const disabledRules = readDisabledRules(draft.settings.get('rules'), manifest);
+  const quorumSizes = readQuorumSizes(draft.quorums, manifest, nodes.length);
+  const quorums = judgeQuorums(manifest, nodes.length, quorumSizes);
   const partition = readPartition(draft.settings.get('partition'), nodes);
-  const { states, values } = stateReaders[protocol]?.read(nodes, disabledRules) ?? { states: [], values: [] };
+  const { states, values } = stateReaders[protocol]?.read(nodes, disabledRules, quorums) ?? {
+    states: [],
+    values: [],
+  };
   return {
     protocol,
     question: draft.question,
@@ -65,6 +71,7 @@ function resolveDraft(draft: Draft, defaultProtocol: string): Situation {
     values,
     partition,
     disabledRules,
+    ...(hasChangedQuorum(quorumSizes) && { quorumSizes }),
   };
 }
 

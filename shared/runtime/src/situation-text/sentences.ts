@@ -31,6 +31,10 @@ export const englishProblemSentences: ProblemSentences = {
     `“${text}” is not a rule that this protocol can switch off. ${listKnown(known)}`,
   unknownStrategy: ({ text, known }) =>
     `“${text}” is not a Byzantine behaviour of this protocol. ${listKnown(known)}`,
+  fixedQuorum: ({ text, protocol }) =>
+    `“${text}” cannot be set under “protocol: ${protocol}”. Raft and PBFT take “quorum”, and Paxos also “q1” and “q2”.`,
+  quorumSize: ({ size, nodes }) =>
+    `A quorum of ${size} is impossible with ${nodes} nodes. Use 1 to ${nodes}.`,
   invalidPartition: () => 'Put each node on exactly one side, as in “partition: S1 S2 | S3”.',
   firstIndex: ({ index }) =>
     `Logs start at index 1, not ${index}. Add the earlier entries, or number these from 1.`,
@@ -57,6 +61,8 @@ export const englishProblemSentences: ProblemSentences = {
     `Under “protocol: ${protocol}”, give only the nodes and their faults. State can be typed for Raft, Paxos and ZAB.`,
   certificates: () =>
     'PBFT’s state consists of signed certificates, which cannot be typed. Give only the nodes and their faults.',
+  untypableValues: ({ name, other, otherLine, index, term }) =>
+    `${name} and ${other} (line ${otherLine}) have different values at index ${index} in term ${term}. These rules allow that, but it cannot be typed. Start before it, and elect both leaders.`,
 
   decreasingTerms: ({ index, term, previous }) =>
     `Entry ${index} has term ${term}, after an entry of term ${previous}. Terms never decrease along a log.`,
@@ -69,9 +75,9 @@ export const englishProblemSentences: ProblemSentences = {
   twoValues: ({ name, other, otherLine, index, term }) =>
     `${name} and ${other} (line ${otherLine}) have different values at index ${index} in term ${term}. By Log Matching, an index and a term identify one entry.`,
   termWithoutMajority: ({ term, count, needed }) =>
-    `Term ${term} has entries, so a majority of ${needed} elected its leader. But only ${count} of the nodes reached that term.`,
+    `Term ${term} has entries, so a quorum of ${needed} elected its leader. But only ${count} of the nodes reached that term.`,
   termWithoutVotes: ({ term }) =>
-    `Term ${term} has entries, so it had a leader. But with these votes, no node had a majority in that term.`,
+    `Term ${term} has entries, so it had a leader. But with these votes, no node had a quorum in that term.`,
   electionRestriction: ({ term }) =>
     `The leader of term ${term} could not have been elected. By the election restriction, too many nodes had a more up-to-date log.`,
   voteWithoutTerm: () => 'Nobody votes in term 0. Give the term of this vote, as in “term 1”.',
@@ -83,9 +89,9 @@ export const englishProblemSentences: ProblemSentences = {
   twoProposals: ({ name, other, otherLine, ballot }) =>
     `${name} and ${other} (line ${otherLine}) accepted different values in ballot ${ballot}. A ballot has only one value.`,
   ballotWithoutMajority: ({ ballot, count, needed }) =>
-    `Ballot ${ballot} was accepted, so a majority of ${needed} promised it first. But only ${count} of the nodes promised ${ballot} or higher.`,
+    `Ballot ${ballot} was accepted, so a quorum of ${needed} promised it first. But only ${count} of the nodes promised ${ballot} or higher.`,
   valueNotAdopted: ({ ballot, earlier, value }) =>
-    `Ballot ${ballot} must propose “${value}”. Every majority that promised a ballot above ${earlier} includes a node that accepted “${value}” in ballot ${earlier}, and a proposer adopts the highest accepted value.`,
+    `Ballot ${ballot} must propose “${value}”. Every quorum that promised a ballot above ${earlier} includes a node that accepted “${value}” in ballot ${earlier}, and a proposer adopts the highest accepted value.`,
 
   zxidOrder: ({ zxid, previous }) => `${zxid} follows ${previous}. Zxids increase along a history.`,
   zxidGap: ({ zxid, previous }) =>

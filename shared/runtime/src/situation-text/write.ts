@@ -1,4 +1,4 @@
-import { unreachable } from '@quorate/protocols/core';
+import { majority, type QuorumOption, quorumOptions, unreachable } from '@quorate/protocols/core';
 import {
   type DurableState,
   type DurableStateOf,
@@ -11,15 +11,22 @@ import { fillInVotes, isContested } from './states/raft.js';
 import { getDefaultAcceptedEpoch } from './states/zab.js';
 import { nodeKeywords, nodeNoun, settingKeywords } from './syntax/keywords.js';
 import { isRemarkLabel, mayBeHeading } from './syntax/prose.js';
+import { quorumLabels } from './syntax/quorum-lines.js';
 import { quote } from './syntax/quotes.js';
 import { cleanProse } from './syntax/typography.js';
 
 /** A node's line without its name and faults: what goes in the brackets, and what follows the colon. */
 type StateText = { readonly details: readonly string[]; readonly body: string };
 
+const quorumNames: { readonly [Option in QuorumOption]: string } = {
+  quorumSize: 'quorum',
+  phase1QuorumSize: 'phase 1 quorum',
+  phase2QuorumSize: 'phase 2 quorum',
+};
+
 /** Returns text that `readSituation` reads as the same situation. It leaves out what the defaults give. */
 export function writeSituation(situation: Situation): string {
-  const { protocol, question, choices, nodes, partition, disabledRules } = situation;
+  const { protocol, question, choices, nodes, partition, disabledRules, quorumSizes = {} } = situation;
   const references = nodes.map(({ name }) => writeWord(name));
   const names = nodes.map(({ name }) => name);
   const writeEntries = createEntryWriter(situation);
@@ -44,6 +51,9 @@ export function writeSituation(situation: Situation): string {
     choices.length > 0 &&
       `choices: ${choices.map((choice) => writeChoice(choice, choices.length)).join(' | ')}`,
     disabledRules.length > 0 && `rules off: ${disabledRules.join(', ')}`,
+    ...quorumOptions.map(
+      (option) => quorumSizes[option] !== undefined && `${quorumNames[option]}: ${quorumSizes[option]}`,
+    ),
     highestTerm > lastTerm && `term: ${highestTerm}`,
     ...lines,
     partition.length > 0 &&
@@ -125,13 +135,15 @@ function writeState(
 }
 
 function writeVote(
-  { nodes }: Situation,
+  { nodes, quorumSizes }: Situation,
   states: readonly DurableStateOf<'raft'>[],
   position: number,
 ): string[] {
-  const areImplied = fillInVotes(states.map((state) => ({ ...state, vote: undefined }))).every(
-    (vote, i) => vote === states[i]?.votedFor,
-  );
+  const needed = quorumSizes?.quorumSize ?? majority(nodes.length);
+  const areImplied = fillInVotes(
+    states.map((state) => ({ ...state, vote: undefined })),
+    needed,
+  ).every((vote, i) => vote === states[i]?.votedFor);
   if (areImplied) return [];
   const candidate = nodes[states[position]?.votedFor ?? -1];
   if (candidate !== undefined) return [`voted for ${writeWord(candidate.name)}`];
@@ -158,6 +170,7 @@ function writeWord(text: string): string {
 }
 
 function writeName(name: string): string {
+  if (quorumLabels.find(name) !== undefined) return quote(name);
   const [first = '', second, ...others] = name.split(' ');
   const isNumbered = nodeNoun.test(first) && /^(?:\d+|[A-Z])$/.test(second ?? '');
   const isTwoWords =

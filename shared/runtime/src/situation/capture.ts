@@ -1,4 +1,12 @@
-import type { Epoch, Index, NodeId, Observation, SafetyRule } from '@quorate/protocols/core';
+import {
+  type Epoch,
+  hasChangedQuorum,
+  type Index,
+  type NodeId,
+  type Observation,
+  type QuorumSizes,
+  type SafetyRule,
+} from '@quorate/protocols/core';
 import { isProtocolName } from '@quorate/protocols/manifest';
 import {
   type DurableState,
@@ -13,6 +21,7 @@ export type ObservedRun = {
   readonly protocol: string;
   readonly question: string | null;
   readonly disabledRules: readonly SafetyRule[];
+  readonly quorumSizes?: QuorumSizes;
   /** The voters. A crashed one has its last observation, and an unknown one has none. */
   readonly voters: readonly (Omit<SituationNode, 'state'> & {
     readonly id: NodeId;
@@ -31,7 +40,7 @@ export type CaptureObstacle = 'protocol' | 'unknown-node' | 'snapshot' | 'member
  * have a state in it. An entry without a command, such as a no-op, becomes an entry without a value.
  */
 export function captureSituation(run: ObservedRun): Situation | CaptureObstacle {
-  const { protocol, question, disabledRules, voters } = run;
+  const { protocol, question, disabledRules, quorumSizes = {}, voters } = run;
   if (!isProtocolName(protocol)) return 'protocol';
   if (voters.length > situationLimits.nodes) return 'too-large';
   const ids = voters.map(({ id }) => id);
@@ -51,6 +60,7 @@ export function captureSituation(run: ObservedRun): Situation | CaptureObstacle 
     values,
     partition: findPartition(ids, run),
     disabledRules,
+    ...(hasChangedQuorum(quorumSizes) && { quorumSizes }),
   };
 }
 

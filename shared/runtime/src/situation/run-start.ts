@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/protocols/core';
+import { type NodeId, toRuleOptions } from '@quorate/protocols/core';
 import { getFreeClusterOptions } from '@quorate/protocols/manifest';
 import type { LinkFault } from '../faults/index.js';
 import type { Situation } from './situation.js';
@@ -14,14 +14,19 @@ const optionsByProtocol: { readonly [protocol: string]: RunOptions } = {
 };
 
 /** Returns the options of a run that starts from a situation. */
-export function getSituationOptions({ protocol, nodes, disabledRules }: Situation): RunOptions {
+export function getSituationOptions({
+  protocol,
+  nodes,
+  disabledRules,
+  quorumSizes = {},
+}: Situation): RunOptions {
   const first = nodes[0]?.state;
   return {
     ...getFreeClusterOptions(protocol, nodes.length),
     ...(Object.hasOwn(optionsByProtocol, protocol) && optionsByProtocol[protocol]),
     // In a new cluster, Raft's shortcut times out the first voter at once, whichever node the user has chosen.
     ...(first?.kind === 'raft' && first.term === 0 && { fastElections: false }),
-    ...(disabledRules.length > 0 && { unsafeDisabledRules: disabledRules }),
+    ...toRuleOptions({ disabledRules, quorumSizes }),
   };
 }
 

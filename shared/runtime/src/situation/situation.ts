@@ -1,11 +1,9 @@
 import {
-  type AnyProtocolManifest,
   type Epoch,
+  getChangeableRules,
   type Index,
   maxVoters,
   type NodeId,
-  OptionsError,
-  type SafetyRule,
   safetyRules,
 } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
@@ -38,6 +36,7 @@ const list = <Item extends v.GenericSchema>(item: Item, max: number) =>
 const EpochSchema = whole(0, situationLimits.epoch);
 /** A node's position in `Situation.nodes`. */
 const LineSchema = whole(0, situationLimits.nodes - 1);
+const QuorumSizeSchema = v.exactOptional(whole(1, situationLimits.nodes));
 const ValueSchema = text(situationLimits.valueLength);
 /** The term or epoch of each entry, from index 1. ZAB's counters run from 1 within each epoch. */
 const LogSchema = list(whole(1, situationLimits.epoch), situationLimits.entriesPerLog);
@@ -74,6 +73,14 @@ const SituationFieldsSchema = v.object({
   /** The sides of a partition, which cannot reach each other. Empty if there is none. */
   partition: list(list(LineSchema, situationLimits.nodes), situationLimits.nodes),
   disabledRules: list(v.picklist(safetyRules), safetyRules.length),
+  /** The quorums whose size is not the standard one. Absent if there are none. */
+  quorumSizes: v.exactOptional(
+    v.object({
+      quorumSize: QuorumSizeSchema,
+      phase1QuorumSize: QuorumSizeSchema,
+      phase2QuorumSize: QuorumSizeSchema,
+    }),
+  ),
 });
 
 /**
@@ -95,27 +102,20 @@ export type SituationNode = v.InferOutput<typeof SituationNodeSchema>;
 export type DurableState = v.InferOutput<typeof DurableStateSchema>;
 export type DurableStateOf<Kind extends DurableState['kind']> = Extract<DurableState, { kind: Kind }>;
 
-function fitsProtocol({ protocol, nodes, disabledRules }: Situation): boolean {
+function fitsProtocol({ protocol, nodes, disabledRules, quorumSizes = {} }: Situation): boolean {
   const manifest = findManifest(protocol);
   if (manifest === null) return false;
+  const { rules, quorums } = getChangeableRules(manifest);
   const strategies = getSupportedStrategies(manifest);
   return (
     nodes.length >= manifest.voters.min &&
     nodes.length <= manifest.voters.max &&
     nodes.every(({ byzantine }) => byzantine === null || strategies.includes(byzantine)) &&
-    disabledRules.every((rule) => canDisableRule(manifest, rule))
+    disabledRules.every((rule) => rules.includes(rule)) &&
+    Object.entries(quorumSizes).every(
+      ([option, size]) => size <= nodes.length && quorums.some((each) => each === option),
+    )
   );
-}
-
-/** Returns whether a protocol has a safety rule that can be switched off. */
-export function canDisableRule(manifest: AnyProtocolManifest, rule: SafetyRule): boolean {
-  try {
-    manifest.parseOptions({ unsafeDisabledRules: [rule] });
-    return true;
-  } catch (error) {
-    if (error instanceof OptionsError) return false;
-    throw error;
-  }
 }
 
 function isRecoverable({ protocol, nodes, partition, values }: Situation): boolean {

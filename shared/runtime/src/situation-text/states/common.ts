@@ -1,4 +1,4 @@
-import type { Epoch, SafetyRule } from '@quorate/protocols/core';
+import type { Epoch, QuorumVerdict, SafetyRule } from '@quorate/protocols/core';
 import type { DurableState, Situation } from '../../situation/index.js';
 import { type ProblemValues, refuse } from '../problems.js';
 import { type Field, type FieldName, type NodeDraft, readEpoch } from '../syntax/draft.js';
@@ -11,6 +11,7 @@ export type StateReader = {
   read(
     nodes: readonly NodeDraft[],
     disabledRules: readonly SafetyRule[],
+    quorums: QuorumVerdict,
   ): { readonly states: readonly DurableState[]; readonly values: Situation['values'] };
 };
 

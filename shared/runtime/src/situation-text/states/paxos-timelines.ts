@@ -13,14 +13,19 @@ export function hasTimeline({ fields }: NodeDraft): boolean {
 }
 
 /** Returns what an acceptor stores after its messages: `p2` is a Prepare, and `a2X` an Accept with the value X. */
-export function readTimeline({ name, line, fields }: NodeDraft, keepsPromises: boolean): TypedAcceptor {
+export function readTimeline(
+  { name, line, fields }: NodeDraft,
+  keepsPromises: boolean,
+  savesPromises: boolean,
+): TypedAcceptor {
   for (const [fieldName, field] of fields)
     if (fieldName !== 'log') refuse(field.line, { kind: 'unexpected', text: field.keyword });
   let promised = 0;
   let accepted: TypedAcceptor['accepted'] = null;
   for (const token of dropSeparators(fields.get('log')?.tokens ?? [])) {
-    // A restart changes nothing on the disk.
-    if (isNothing(token) || /^(?:reboot|restart)$/i.test(token.text)) continue;
+    const isRestart = /^(?:reboot|restart)$/i.test(token.text);
+    if (isRestart && !savesPromises) promised = accepted?.ballot ?? 0;
+    if (isRestart || isNothing(token)) continue;
     const [, prepare, accept = '', value] =
       message.exec(token.text) ?? refuse(line, { kind: 'unexpected', text: token.text });
     const ballot = readEpoch(prepare ?? accept, 1, line);

@@ -1,4 +1,4 @@
-import { type Epoch, majority } from '@quorate/protocols/core';
+import type { Epoch } from '@quorate/protocols/core';
 import { takeNode } from '../cluster.js';
 import { refuse } from '../problems.js';
 import type { NodeDraft } from '../syntax/draft.js';
@@ -27,24 +27,26 @@ type Server = TypedLog & Voter & { readonly isTermTyped: boolean };
 
 export const raftReader: StateReader = {
   fields: ['term', 'votedFor', 'log'],
-  read(nodes, disabledRules) {
+  read(nodes, disabledRules, { needed, isSafe }) {
     const servers = readServers(nodes);
-    const matchesLogs = !disabledRules.includes('log-consistency-check');
+    const savesVotes = !disabledRules.includes('save-vote');
+    const hasOneLeaderPerTerm = savesVotes && isSafe;
+    const matchesLogs = hasOneLeaderPerTerm && !disabledRules.includes('log-consistency-check');
     for (const server of servers) checkOwnState(server);
     if (matchesLogs) for (const [server, other] of listPairs(servers)) checkLogMatching(server, other);
     const values = collectValues(servers, (server, other, i) =>
       refuse(server.line, {
-        kind: 'twoValues',
+        kind: hasOneLeaderPerTerm ? 'twoValues' : 'untypableValues',
         ...describeConflict(server, other),
         index: i + 1,
         term: server.log[i] ?? 0,
       }),
     );
-    for (const server of servers) checkVote(server, servers);
+    for (const server of servers) checkVote(server, servers, savesVotes);
     const restrictsElections = matchesLogs && !disabledRules.includes('election-restriction');
     for (const term of new Set(servers.flatMap(({ log }) => log)))
-      checkElection(term, servers, restrictsElections);
-    const votes = fillInVotes(servers);
+      checkElection(term, servers, { needed, savesVotes, restrictsElections });
+    const votes = fillInVotes(servers, needed);
     return {
       states: servers.map(({ term, log }, i) => ({ kind: 'raft', term, votedFor: votes[i] ?? null, log })),
       values,
@@ -105,28 +107,38 @@ function checkLogMatching(server: Server, other: Server): void {
 }
 
 /** A candidate stores its term and its own vote before it asks for others (section 5.2). */
-function checkVote(server: Server, servers: readonly Server[]): void {
+function checkVote(server: Server, servers: readonly Server[], savesVotes: boolean): void {
   const { line, term, vote } = server;
   const candidate = servers[vote ?? -1];
   if (candidate === undefined) return;
   if (term === 0) refuse(line, { kind: 'voteWithoutTerm' });
   if (
     candidate.term < term ||
-    (candidate.term === term && candidate.vote !== undefined && candidate.vote !== vote)
+    (savesVotes && candidate.term === term && candidate.vote !== undefined && candidate.vote !== vote)
   )
     refuse(line, { kind: 'voteWithoutCandidate', ...describeConflict(server, candidate), term });
 }
 
-/** A term with entries had a leader, for which a majority voted. */
-function checkElection(term: Epoch, servers: readonly Server[], restrictsElections: boolean): void {
+type ElectionRules = {
+  readonly needed: number;
+  readonly savesVotes: boolean;
+  readonly restrictsElections: boolean;
+};
+
+/** A term with entries had a leader, for which a quorum voted. */
+function checkElection(
+  term: Epoch,
+  servers: readonly Server[],
+  { needed, savesVotes, restrictsElections }: ElectionRules,
+): void {
   const holder = servers.find(({ log }) => log.includes(term));
   if (holder === undefined) return;
   const { line } = holder;
-  const needed = majority(servers.length);
   const reached = servers.filter((server) => server.term >= term);
   if (reached.length < needed)
     refuse(line, { kind: 'termWithoutMajority', term, count: reached.length, needed });
-  if (listPossibleLeaders(term, servers).length === 0) refuse(line, { kind: 'termWithoutVotes', term });
+  if (savesVotes && listPossibleLeaders(term, servers, needed).length === 0)
+    refuse(line, { kind: 'termWithoutVotes', term });
   if (!restrictsElections) return;
   // A node that is still in this term has had no later leader, so it held these older entries when it voted. A node
   // in a later term may have received them afterwards, and so may one whose term the text leaves open.
@@ -137,15 +149,15 @@ function checkElection(term: Epoch, servers: readonly Server[], restrictsElectio
     refuse(line, { kind: 'electionRestriction', term });
 }
 
-/** Returns the positions of the nodes that a majority can have voted for in a term. */
-function listPossibleLeaders(term: Epoch, voters: readonly Voter[]): number[] {
+/** Returns the positions of the nodes that a quorum can have voted for in a term. */
+function listPossibleLeaders(term: Epoch, voters: readonly Voter[], needed: number): number[] {
   return [...voters.keys()].filter((candidate) => {
     const mayHaveVoted = voters.map(
       (voter, i) =>
         voter.term > term ||
         (voter.term === term && (getKnownVote(voters, i) ?? candidate) === candidate && voter.vote !== null),
     );
-    return mayHaveVoted[candidate] === true && mayHaveVoted.filter(Boolean).length >= majority(voters.length);
+    return mayHaveVoted[candidate] === true && mayHaveVoted.filter(Boolean).length >= needed;
   });
 }
 
@@ -165,13 +177,13 @@ export function isContested(term: Epoch, voters: readonly Omit<Voter, 'vote'>[])
  * Returns every node's vote. An omitted one is for nobody, unless its term is contested. It then goes to the
  * likeliest leader, so that the term cannot get a second one.
  */
-export function fillInVotes(voters: readonly Voter[]): (number | null)[] {
+export function fillInVotes(voters: readonly Voter[], needed: number): (number | null)[] {
   return voters.map(({ term, vote }, position) => {
     if (vote !== undefined) return vote;
     if (!isContested(term, voters)) return null;
     const countEntries = (candidate: number): number =>
       voters[candidate]?.log.filter((each) => each === term).length ?? 0;
-    const [leader = null] = listPossibleLeaders(term, voters).sort(
+    const [leader = null] = listPossibleLeaders(term, voters, needed).sort(
       (a, b) => countEntries(b) - countEntries(a),
     );
     return getKnownVote(voters, position) ?? leader;

@@ -2,6 +2,7 @@ import type { ByzantineStrategy } from '../../faults/index.js';
 import { situationLimits } from '../../situation/index.js';
 import { type ProblemValues, refuse } from '../problems.js';
 import type { SettingKeyword } from './keywords.js';
+import type { TypedQuorum } from './quorum-lines.js';
 import type { Token } from './tokens.js';
 
 /** A part of a node's state as it was typed. What its tokens mean depends on the protocol. */
@@ -44,6 +45,7 @@ export type Draft = {
   readonly settings: Map<SettingKeyword, Setting>;
   /** Fields that apply to every node that lacks its own. */
   readonly sharedFields: Map<FieldName, Field>;
+  readonly quorums: TypedQuorum[];
   question: string | null;
   choices: readonly string[];
 };

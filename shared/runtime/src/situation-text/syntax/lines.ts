@@ -5,6 +5,7 @@ import { nodeKeywords, protocolNames, settingKeywords } from './keywords.js';
 import { readNodeLine, splitAtNames, splitQualifiedField } from './node-lines.js';
 import { readDescription } from './nodes.js';
 import { mayBeHeading, ProseReader } from './prose.js';
+import { hasNumberedQs, readQuorumLine } from './quorum-lines.js';
 import { checkAlignment, type Header, hasIndexes, hasOnlyIndexes, readHeader, readRow } from './tables.js';
 import {
   Cursor,
@@ -36,7 +37,7 @@ type FieldLine = {
 
 /** Reads each line of a text, and adds the mistakes in them to `problems`. */
 export function readDraft(text: string, problems: SituationProblem[]): Draft {
-  const reader = new LineReader();
+  const reader = new LineReader(!hasNumberedQs(text));
   for (const [i, source] of text.split(lineBreak).entries()) {
     if (problems.length >= maxProblems || problems.at(-1)?.kind === 'tooManyNodes') break;
     collectProblem(problems, () => reader.read(source, i + 1));
@@ -50,6 +51,7 @@ class LineReader {
     nodes: [],
     settings: new Map(),
     sharedFields: new Map(),
+    quorums: [],
     question: null,
     choices: [],
   };
@@ -62,10 +64,14 @@ class LineReader {
   private readonly fieldLines: FieldLine[] = [];
   private readonly bareLines: { readonly line: number; readonly text: string }[] = [];
 
+  constructor(private readonly allowsShortQuorumLabels: boolean) {}
+
   read(source: string, line: number): void {
     const plain = cleanProse(source).trim();
     if (isDecoration(plain)) return;
     const text = stripBullet(plain);
+    const quorums = readQuorumLine(text, line, this.allowsShortQuorumLabels);
+    if (quorums !== null) return void this.draft.quorums.push(...quorums);
     if (this.prose.read(text, line)) return;
     // A trailing tab still separates a name from its empty log.
     const row = tokenize(source.includes('\t') ? `${text}\t` : text, line);

@@ -57,7 +57,6 @@ const examples: { readonly [Kind in ProblemKind]: readonly Example[] } = {
     ['A: 1 -1 / B: / C:', 1],
   ],
   notANode: [
-    ['S1: 2 / S2: 2 / S3: 2 / Quorum: 2', 4],
     ['Midterm 2026 / Ada: 1 / Jun: 1 / Lea: 1', 1],
     ['A: 1 / Good luck', 2],
     ['Final exam,, / Server,term,log / S1,1,1', 1],
@@ -89,6 +88,15 @@ const examples: { readonly [Kind in ProblemKind]: readonly Example[] } = {
     ['nodes: 3 / rules off: election', 2],
   ],
   unknownStrategy: [['A: / B (colluding): / C:', 2]],
+  fixedQuorum: [
+    ['zab / nodes: 3 / quorum: 1', 3],
+    ['raft / q1: 1 / nodes: 3', 2],
+  ],
+  quorumSize: [
+    ['quorum: 4 / nodes: 3', 1],
+    ['nodes: 3 / q1 = 1, q2 = 0', 2],
+  ],
+  untypableValues: [['quorum: 1 / A: 1:tea / B: 1:soup / C:', 3]],
   invalidPartition: [
     ['nodes: A B C / partition: A | B', 2],
     ['nodes: A B C / partition: A B | B C', 2],
@@ -254,6 +262,9 @@ describe('a state that only looks impossible', () => {
     ['election-restriction', 'term: 3 / A: 1 2 / B: 1 2 / C: 1 3'],
     ['adopt-accepted-value', 'A: accepted 3 tea / B: accepted 3 tea / C: accepted 4 pizza'],
     ['keep-promise', 'A: accepted 3 tea / B: promised 2 / C: promised 2'],
+    ['save the vote', 'A: 1 1 3 / B: 1 / C: 1 2 3'],
+    ['save the vote', 'A (voted for B): 1 / B (voted for C): 1 / C (voted for C): 1'],
+    ['save promises', 'A: accepted 3 tea / B: accepted 3 tea / C: accepted 4 pizza'],
     ['most-recent-history', 'A (currentEpoch 2): 1.1 / B: 1.1 1.2 / C: 1.1 1.2'],
     ['reject-older-epochs', 'A: 1.1 1.2 / B: 1.1 1.2 / C: 1.1 2.1'],
   ])('is accepted only without the rule %s', (rule, text) => {

@@ -27,7 +27,7 @@ export type RaftAnswer = {
 };
 
 export function answerRaft(situation: Situation): RaftAnswer {
-  const { nodes } = situation;
+  const { nodes, quorumSizes } = situation;
   const candidates = [...nodes.keys()]
     .filter((line) => listReachable(situation, line).length > 0)
     .map((line) => holdElection(situation, line));
@@ -35,7 +35,12 @@ export function answerRaft(situation: Situation): RaftAnswer {
   const [first = []] = logs;
   const firstDifference = first.findIndex((term, i) => logs.some((log) => log[i] !== term));
   const commonEntries = firstDifference < 0 ? first.length : firstDifference;
-  return { kind: 'raft', quorum: majority(nodes.length), candidates, commonEntries };
+  return {
+    kind: 'raft',
+    quorum: quorumSizes?.quorumSize ?? majority(nodes.length),
+    candidates,
+    commonEntries,
+  };
 }
 
 function holdElection(situation: Situation, line: Line): Candidacy {
