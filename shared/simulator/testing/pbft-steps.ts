@@ -1,6 +1,11 @@
 /* Reads facts off a PBFT replica's step for the oracle of its reasons, without the protocol's own predicates. */
 
-import { byzantineFaultsTolerated, byzantineQuorumSize, type NodeId } from '@quorate/protocols/core';
+import {
+  byzantineFaultsTolerated,
+  byzantineQuorumSize,
+  isRuleDisabled,
+  type NodeId,
+} from '@quorate/protocols/core';
 import { computeViewChangeDigest } from '@quorate/protocols/pbft/digests.js';
 import type { PbftMessage, ProposalBody } from '@quorate/protocols/pbft/messages.js';
 import type { PbftState } from '@quorate/protocols/pbft/state.js';
@@ -14,7 +19,9 @@ export const is = <Type extends MessageType>(
   ...types: Type[]
 ): message is Extract<PbftMessage, { type: Type }> => types.some((type) => type === message?.type);
 
-export const quorumOf = ({ before }: Step): number => byzantineQuorumSize(before.group.replicas.length);
+const quorumAt = ({ group, options }: PbftState): number =>
+  options.quorumSize || byzantineQuorumSize(group.replicas.length);
+export const quorumOf = ({ before }: Step): number => quorumAt(before);
 /** Returns f + 1, the smallest number of replicas that includes a correct one. */
 export const witnessesOf = ({ before }: Step): number =>
   byzantineFaultsTolerated(before.group.replicas.length) + 1;
@@ -70,7 +77,7 @@ export function countVotes(state: PbftState, phase: 'prepare' | 'commit', sequen
 export const isCommittedAt = (state: PbftState, sequence = 0): boolean =>
   isPreparedAt(state, sequence) &&
   state.slots[sequence]?.isPreparedDurable === true &&
-  countVotes(state, 'commit', sequence) >= byzantineQuorumSize(state.group.replicas.length);
+  (countVotes(state, 'commit', sequence) >= quorumAt(state) || isRuleDisabled(state, 'commit-phase'));
 
 export const knowsOutcome = (state: PbftState, sequence = 0): boolean =>
   isCommittedAt(state, sequence) ||

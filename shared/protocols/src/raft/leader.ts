@@ -286,7 +286,8 @@ function advanceCommit(step: RaftStepContext, leader: LeaderRole): RaftReason | 
   const entryTerm = logs.requireTermAtIndex(log, index);
   if (entryTerm !== term && !isRuleDisabled(state, 'commit-current-term-only'))
     return { code: 'older-term-entry', index, entryTerm, term };
-  const holders = listHolders(step, leader, index);
+  // The commit may start the next step of a membership change, which has another quorum.
+  const [holders, needed] = [listHolders(step, leader, index), getQuorumSize(state)];
   addTraceNote(step, 'committed', {
     first: state.commitIndex + 1,
     last: index,
@@ -299,7 +300,7 @@ function advanceCommit(step: RaftStepContext, leader: LeaderRole): RaftReason | 
   startReadIndexRound(step, leader);
   advanceReconfiguration(step, leader);
   if (entryTerm !== term) return { code: 'older-term-committed', index, entryTerm, term };
-  return { code: 'committed', index, copies: holders.length, needed: getQuorumSize(state) };
+  return { code: 'committed', index, copies: holders.length, needed };
 }
 
 function getMatchIndex({ state }: RaftStepContext, leader: LeaderRole, node: NodeId): Index {

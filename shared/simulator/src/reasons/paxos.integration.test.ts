@@ -14,7 +14,8 @@ import { simulatedProtocols } from '../simulated.js';
 
 type Step = ObservedStep<PaxosState, PaxosMessage>;
 
-const quorumOf = ({ acceptors }: PaxosState) => Math.floor(acceptors.length / 2) + 1;
+const quorumOf = ({ acceptors, options }: PaxosState, phase: 1 | 2) =>
+  options[`phase${phase}QuorumSize`] || Math.floor(acceptors.length / 2) + 1;
 const isOff = ({ options }: PaxosState, rule: SafetyRule) => options.unsafeDisabledRules.includes(rule);
 const textOf = (value: PaxosValue | null | undefined) => (value ? summarizeValue(value).value : null);
 const ballotOf = ({ proposer: { ballot } }: PaxosState) => ('ballot' in ballot ? ballot.ballot : null);
@@ -33,7 +34,7 @@ function countsPromises(tally: { ballot: number; promises: number; needed: numbe
   return (
     tally.ballot === ballotOf(step.before) &&
     tally.promises === listReports(step).length &&
-    tally.needed === quorumOf(step.before)
+    tally.needed === quorumOf(step.before, 1)
   );
 }
 
@@ -48,7 +49,7 @@ function isHighestReport(step: Step, ballot: number, text: string): boolean {
 function proposes(step: Step, text: string): boolean {
   const { ballot } = step.after.proposer;
   return (
-    listReports(step).length >= quorumOf(step.before) &&
+    listReports(step).length >= quorumOf(step.before, 1) &&
     ballot.phase === 'accepting' &&
     textOf(ballot.value) === text
   );
@@ -93,7 +94,7 @@ function countsAcceptances(
   const same = Object.values(after.learner.accepted).filter(
     (each) => each.ballot === ballot && each.value.by === by && each.value.payload.join() === payload.join(),
   );
-  return value === textOf(message.value) && votes === same.length && needed === quorumOf(before);
+  return value === textOf(message.value) && votes === same.length && needed === quorumOf(before, 2);
 }
 
 const oracle: ReasonOracle<typeof paxosRules, Step> = {
@@ -111,6 +112,11 @@ const oracle: ReasonOracle<typeof paxosRules, Step> = {
     promises(reason, step) &&
     reason.earlier === step.before.acceptor.accepted?.ballot &&
     reason.value === textOf(step.before.acceptor.accepted.value),
+  'promise-unsaved': ({ ballot }, step) =>
+    isOff(step.before, 'save-promises') &&
+    is(step.message, 'prepare', { ballot }) &&
+    step.after.acceptor.promised === ballot &&
+    !writes(step),
   'promise-repeated': ({ ballot }, step) =>
     is(step.message, 'prepare', { ballot }) && ballot === step.before.acceptor.promised && !writes(step),
   'too-few-promises': (tally, step) =>
@@ -217,6 +223,12 @@ test('every delivered message has a reason, which is the branch that the code to
     checker.run({ seed, nodes: 3 + (seed % 3), steps: 600, protocolOptions, byzantineNodes });
     expect(checker.problems, `seed ${seed}`).toEqual([]);
   }
+  for (const protocolOptions of [
+    { unsafeDisabledRules: ['save-promises'] },
+    { phase1QuorumSize: 4, phase2QuorumSize: 1 },
+  ])
+    checker.run({ seed: 2, nodes: 4, steps: 600, protocolOptions });
+  expect(checker.problems).toEqual([]);
   // Random faults seldom reach these. The protocol's `reasons.test.ts` does.
   const rare = ['reports-unchecked', 'still-undecided', 'foreign-ballot', 'counter-too-high'];
   if (!isSweep) expect(rare).toEqual(expect.arrayContaining([...checker.unseen]));

@@ -1,6 +1,6 @@
 // @module-tag seeded
 
-import { maxCounterJump } from '@quorate/protocols/core';
+import { isRuleDisabled, maxCounterJump } from '@quorate/protocols/core';
 import { computeBatchDigest, nullRequestDigest } from '@quorate/protocols/pbft/digests.js';
 import { pbftRules } from '@quorate/protocols/pbft/rules.js';
 import type { PbftState } from '@quorate/protocols/pbft/state.js';
@@ -232,7 +232,7 @@ const oracle: Omit<ReasonOracle<typeof pbftRules, Step>, ClientCode> = {
     countVotes(step.after, 'prepare', sequence) >= count &&
     step.sent.some(
       (each) => is(each, 'commit') && each.sequence === sequence && isPrefix(digest, each.digest),
-    ),
+    ) !== isRuleDisabled(step.before, 'commit-phase'),
   'late-prepare': (_, step) =>
     addsVote(step, 'prepare') && isPreparedAt(step.before, readMessage(step).sequence),
   'prepare-from-primary': ({ view, primary }, step) =>
@@ -254,6 +254,11 @@ const oracle: Omit<ReasonOracle<typeof pbftRules, Step>, ClientCode> = {
     !isCommittedAt(before, sequence) &&
     isCommittedAt(after, sequence) &&
     count === countVotes(after, 'commit', sequence) &&
+    isPrefix(digest, acceptedAt(after, sequence)?.digest),
+  'commit-skipped': ({ sequence, digest }, { before, after }) =>
+    isRuleDisabled(before, 'commit-phase') &&
+    !isCommittedAt(before, sequence) &&
+    isCommittedAt(after, sequence) &&
     isPrefix(digest, acceptedAt(after, sequence)?.digest),
   'late-commit': (_, step) =>
     addsVote(step, 'commit') && isCommittedAt(step.before, readMessage(step).sequence),
@@ -362,6 +367,11 @@ const oracle: Omit<ReasonOracle<typeof pbftRules, Step>, ClientCode> = {
     startsView(reason, step) &&
     is(step.message, 'newView') &&
     readMessage(step).signer === primaryOf(step, reason.view),
+  'new-view-unchecked': ({ view }, { after, message }) =>
+    isRuleDisabled(after, 'check-new-view') &&
+    is(message, 'newView') &&
+    after.isActive &&
+    after.view === view,
   'new-view-incomplete': ({ view, signer }, step) =>
     is(step.message, 'newView') &&
     view === readMessage(step).view &&
@@ -480,6 +490,7 @@ const rareReasons = [
   'state-unwanted',
   'view-change-invalid',
   'few-usable-view-changes',
+  'new-view-unchecked',
   'new-view-unproven',
   'new-view-wrong',
   'new-view-refused',
@@ -511,5 +522,20 @@ test('every delivered message has a reason, which is the branch that the code to
     checker.run({ seed, nodes: seed % 5 === 0 ? 5 : 4, steps: 1_500, protocolOptions, byzantineNodes });
     expect(checker.problems, `seed ${seed}`).toEqual([]);
   }
+  const protocolOptions = {
+    window: 4,
+    checkpointInterval: 2,
+    quorumSize: 2,
+    unsafeDisabledRules: ['commit-phase'],
+  };
+  checker.run({
+    seed: 1,
+    nodes: 4,
+    steps: 300,
+    protocolOptions,
+    faults: new Set(),
+    stopOnInvariants: new Set(),
+  });
+  expect(checker.problems).toEqual([]);
   if (!isSweep) expect(checker.unseen).toEqual(rareReasons);
 });

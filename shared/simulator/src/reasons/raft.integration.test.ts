@@ -15,8 +15,8 @@ import { simulatedProtocols } from '../simulated.js';
 type Step = ObservedStep<RaftState, RaftMessage>;
 type Of<Type> = Extract<RaftMessage, { type: Type }>;
 
-const quorumOf = ({ configuration: { voters, incoming } }: RaftState) =>
-  incoming ? null : majority(voters.length);
+const quorumOf = ({ configuration: { voters, incoming }, options }: RaftState) =>
+  incoming ? null : options.quorumSize || majority(voters.length);
 const isOff = ({ options }: RaftState, rule: SafetyRule) => options.unsafeDisabledRules.includes(rule);
 const termOf = ({ message }: Step) =>
   message !== undefined && 'term' in message ? message.term : Number.NaN;
@@ -123,6 +123,17 @@ const oracle: Omit<
     getQuorumSize: quorumOf,
     getCounter: ({ currentTerm }) => currentTerm,
   }),
+  'vote-unsaved': ({ term, votedFor }, { after, effects }) =>
+    isOff(after, 'save-vote') &&
+    term === after.currentTerm &&
+    votedFor === after.votedFor &&
+    !JSON.stringify(effects.filter(({ type }) => type === 'persist')).includes(`"votedFor":"`),
+  'read-unconfirmed': ({ client, index }, { before, after, message, effects }) =>
+    isOff(before, 'confirm-reads') &&
+    is(message, 'clientRequests') &&
+    client === message.client &&
+    index === after.commitIndex &&
+    effects.some((each) => each.type === 'query' && each.atIndex === index),
   'higher-term': ({ term, ownTerm, was }, step) =>
     term === termOf(step) &&
     ownTerm === step.before.currentTerm &&
@@ -307,6 +318,13 @@ test('every delivered message has a reason, which is the branch that the code to
     checker.run({ seed, nodes: 3 + (seed % 3), steps: 1_500, protocolOptions, byzantineNodes });
     expect(checker.problems, `seed ${seed}`).toEqual([]);
   }
+  for (const protocolOptions of [
+    { unsafeDisabledRules: ['save-vote', 'confirm-reads'] },
+    { quorumSize: 1 },
+    { quorumSize: 3 },
+  ])
+    checker.run({ seed: 2, nodes: 3, steps: 600, protocolOptions, stopOnInvariants: new Set() });
+  expect(checker.problems).toEqual([]);
   // Random faults seldom reach these. The protocol's unit tests cover their branches.
   const rare = [
     'second-leader',

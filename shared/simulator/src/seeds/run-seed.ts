@@ -91,6 +91,8 @@ export type SeedSimulationOptions = {
    * the protocol tolerates.
    */
   readonly byzantineNodes?: ByzantineNodes | 'beyond' | undefined;
+  /** If set, only a violation of one of these invariants ends the run. By default, any violation ends it. */
+  readonly stopOnInvariants?: ReadonlySet<string> | undefined;
   /** Whether to verify that restoring checkpoints in the middle of the run does not change it. */
   readonly checkpoints?: boolean | undefined;
 };
@@ -285,7 +287,8 @@ function sampleRun(options: SeedSimulationOptions) {
     byzantineNodes,
     respectsClockBound: budget.respectsClockBound,
     expectsHostileFrames: isHostile,
-    stopOnInvariants: options.byzantineNodes === 'beyond' ? disagreementInvariants : null,
+    stopOnInvariants:
+      options.byzantineNodes === 'beyond' ? disagreementInvariants : (options.stopOnInvariants ?? null),
   });
   return {
     cluster,

@@ -22,7 +22,7 @@ const interrogative =
 /** A line with a full stop whose only sign of state is a command, such as "A client sends x=5." */
 const statementOfCommand = /^[^:：=\t|]* \p{L}=[^:：=\t|]*\.$/u;
 /** Labels of a number that follows from the nodes. Read as one more node, it would change the quorum. */
-const derivedNumber = /^(?:quorum|quorum size|majority|total|정족수|과반|합계)$/i;
+const derivedNumber = /^(?:majority|total|과반|합계)$/i;
 const minSentenceWords = 4;
 
 /** Returns whether a word labels a line that is about the question, such as "Answer: 2", and so names no node. */

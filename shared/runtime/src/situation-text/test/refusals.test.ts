@@ -57,6 +57,7 @@ const examples: { readonly [Kind in ProblemKind]: readonly Example[] } = {
     ['A: 1 -1 / B: / C:', 1],
   ],
   notANode: [
+    ['S1: 2 / S2: 2 / S3: 2 / Majority: 2', 4],
     ['Midterm 2026 / Ada: 1 / Jun: 1 / Lea: 1', 1],
     ['A: 1 / Good luck', 2],
     ['Final exam,, / Server,term,log / S1,1,1', 1],
