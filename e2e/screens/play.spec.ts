@@ -2,7 +2,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect } from '@playwright/test';
 import { readExample } from '../../shared/grader/testing/programs.js';
-import { test } from '../support/live.js';
+import { reducedMotionOptions, test } from '../support/live.js';
 import { repositoryRoot } from '../support/root.js';
 import { getNodeRows } from '../support/screens/cluster-view.js';
 import { chooseFromTopBarMenu } from '../support/screens/controls.js';
@@ -24,6 +24,7 @@ for (const isOffline of [false, true])
       waitUntil: 'commit',
     });
     await pasteCode(page, 'const = 1');
+    await expect(page.getByRole('button', { name: 'Run on real tabs' })).toHaveCount(isOffline ? 0 : 1);
     await press('Play');
     await expect(page.getByText('has no syntax errors')).toBeVisible();
     await pasteCode(page, readExample('paxos.ts'));
@@ -40,3 +41,31 @@ for (const isOffline of [false, true])
     await page.getByRole('link', { name: 'Edit code' }).click();
     await expect(getCodeEditor(page)).toContainText('type Message');
   });
+
+test('the editor runs a draft on real tabs, and a friend becomes a node after agreeing', async ({
+  page,
+  browser,
+  server,
+}) => {
+  test.slow();
+  const slowly = { timeout: 90_000 };
+  await page.goto(`${server.url}/editor/?assignment=reliable-broadcast`);
+  await pasteCode(page, readExample('reliable-broadcast.ts'));
+  await page.getByRole('button', { name: 'Run on real tabs' }).click();
+  await expect(page.getByRole('heading', { name: '4 of 4 nodes are running.' })).toBeVisible(slowly);
+
+  const phone = await browser.newContext({ ...reducedMotionOptions, viewport: { width: 390, height: 664 } });
+  const friend = await phone.newPage();
+  await friend.goto(page.url().replace('name=Ada', 'name=Jun'));
+  await expect(friend.getByRole('heading', { name: 'Run Ada’s code in this tab?' })).toBeVisible(slowly);
+  expect(await friend.evaluate(() => window.quorate.status().isMember)).toBe(false);
+  await friend.getByRole('button', { name: 'Run it and join' }).click();
+  await expect(friend.getByRole('heading', { name: 'You have joined. 4 of 4' })).toBeVisible(slowly);
+  await friend.getByRole('button', { name: 'Send a request…' }).click();
+  await friend.getByRole('button', { name: 'broadcast pizza' }).click();
+  await expect(page.getByRole('region', { name: 'So far' })).toContainText(
+    'Every node delivered “pizza”.',
+    slowly,
+  );
+  await phone.close();
+});

@@ -78,8 +78,8 @@ export const editor: EditorText = {
     '브라우저 저장소가 차단되었거나 가득 차서 저장하지 못했습니다. 페이지를 닫기 전에 파일로 내보내세요.',
   notices: {
     replaced: '코드를 바꿨습니다. 이전 버전은 파일 메뉴에서 복원할 수 있습니다.',
-    notPlayable:
-      '자유 실험에서 실행하려면 코드에 문법 오류가 없고, 코드가 브라우저에 저장되어 있어야 합니다.',
+    notPlayable: '실행하려면 코드에 문법 오류가 없고, 코드가 브라우저에 저장되어 있어야 합니다.',
+    sent: '다른 탭에 열려 있는 클러스터로 코드를 보냈습니다. 그 탭으로 이동해 확인하세요.',
     notReplaced: '현재 버전을 보관할 저장 공간이 없어 코드를 바꾸지 않았습니다.',
     notSource: (maxLength) => `${maxLength}자 이하의 JavaScript 또는 TypeScript 파일을 고르세요.`,
     otherAssignment:
@@ -93,6 +93,8 @@ export const editor: EditorText = {
 
   play: '직접 조작하기',
   playTitle: '이 코드를 자유 실험에서 실행합니다',
+  realTabs: '실제 탭에서 실행',
+  realTabsTitle: '친구도 참여할 수 있는 실제 클러스터에서 이 코드를 실행합니다',
   runTests: '테스트 실행',
   runReplay: '재현하기',
   runKeys: '코드에서 Ctrl+Enter 또는 ⌘+Enter',

@@ -80,7 +80,8 @@ export const editorText = defineText('editor', {
     'The draft could not be saved, because this browser’s storage is blocked or full. Export the file before you leave.',
   notices: {
     replaced: 'The draft was replaced. You can restore the previous version from the File menu.',
-    notPlayable: 'The playground can run only a draft that is saved and has no syntax errors.',
+    notPlayable: 'A draft can run only if it is saved and has no syntax errors.',
+    sent: 'Your draft was sent to the cluster that is open in another tab. Switch to that tab to see it run.',
     notReplaced: 'The draft was not replaced, because this browser has no space to keep the current version.',
     notSource: (maxLength: number) =>
       `Choose a JavaScript or TypeScript file with at most ${maxLength} characters.`,
@@ -96,6 +97,8 @@ export const editorText = defineText('editor', {
 
   play: 'Play',
   playTitle: 'Run this draft in the playground',
+  realTabs: 'Run on real tabs',
+  realTabsTitle: 'Run this draft on a live cluster, which friends can join',
   runTests: 'Run tests',
   runReplay: 'Run replay',
   runKeys: 'Ctrl+Enter or ⌘+Enter in the code',

@@ -16,12 +16,14 @@ import {
 } from '@quorate/grader/assignments';
 import { programLimits } from '@quorate/grader/sdk';
 import { decodeText, hasUndecodedBytes } from '@quorate/runtime/text';
-import { playedDrafts } from '../storage/code.js';
+import { loadParticipantName, placeholderName } from '../classroom/home/enter-room.js';
+import { playedDrafts, startingProgram } from '../storage/code.js';
 import { defaultTabCount, formatRoute, type Route, type RouteParams } from '../ui/platform/routes.js';
 import { saveFile } from '../ui/platform/save.js';
 import { assignmentLanguage, assignments, normaliseLineEndings, readSolution } from './assignments.js';
 import { type Course, type LoadedCourse, listEarlierDrafts } from './course.js';
 import { DraftFile } from './draft-file.js';
+import { sendToOpenCluster } from './programs/open-cluster.js';
 import { hasPassed, markPassed } from './progress.js';
 import { runJob } from './runner/run-job.js';
 import { TestRun } from './runner/test-run.js';
@@ -181,12 +183,30 @@ export class Workspace {
    */
   async play(): Promise<void> {
     const assignment = this.assignment.value.id;
+    const script = await this.#prepareDraft();
+    if (script !== null && playedDrafts.at(assignment).trySave(script))
+      location.assign(formatRoute('playground', { tabs: defaultTabCount, play: assignment }));
+    else this.notice.value = 'notPlayable';
+  }
+
+  /** Runs the draft in the free cluster that this browser has open, or else opens one for it. */
+  async runOnRealTabs(): Promise<void> {
+    this.notice.value = null;
+    const program = { assignment: this.assignment.value.id, source: this.draft.source.value };
+    const isReady = (await this.#prepareDraft()) !== null;
+    const name = loadParticipantName() || placeholderName;
+    if (isReady && (await sendToOpenCluster(program))) this.notice.value = 'sent';
+    else if (isReady && startingProgram.trySave(program))
+      location.assign(formatRoute('host', { name, start: 'cluster', play: program.assignment }));
+    else this.notice.value = 'notPlayable';
+  }
+
+  /** Compiles and stores the draft. Resolves to its script, or to null if either fails. */
+  async #prepareDraft(): Promise<string | null> {
     const script = await this.compileDraft(new AbortController().signal);
     // Unedited starter code has not been stored.
     this.draft.edit(this.draft.source.value);
-    if (script !== null && this.draft.isSaved.value && playedDrafts.at(assignment).trySave(script))
-      location.assign(formatRoute('playground', { tabs: defaultTabCount, play: assignment }));
-    else this.notice.value = 'notPlayable';
+    return this.draft.isSaved.value ? script : null;
   }
 
   /** Replaces the draft and displays it. */

@@ -1,6 +1,7 @@
 import type { InvariantVerdict } from '@quorate/checkers/traces';
 import type { NodeId } from '@quorate/protocols/core';
 import type { ChangedRules } from '../api/majorities.js';
+import type { ProgramOutput } from '../cluster/state/timeline/timeline-events.js';
 import type { EventFields } from '../ui/text/event-sentences.js';
 
 /**
@@ -60,6 +61,7 @@ export type ClaimFields = {
   readonly rules: ChangedRules;
   /** An error or a broken rule of a user's program. */
   readonly problem: EventFields;
+  readonly output: ProgramOutput;
   readonly failure: { readonly code: string | null; readonly message: string };
   readonly protocol: string;
   readonly topic: 'raft' | 'paxos' | 'zab' | 'other';
@@ -158,6 +160,8 @@ export type LogClaims = {
   'newly-leads': 'node';
   'still-leads': 'node';
   'program-leads': 'node';
+  'program-output': 'nodes' | 'output' | 'value' | 'of';
+  'program-reply': 'node' | 'value';
   'no-leader': never;
   'leader-lacks-quorum': never;
   'stale-leader': 'node' | 'epoch' | 'otherEpoch';

@@ -69,6 +69,34 @@ export const playedDrafts = defineTextPerAssignment(
 );
 export const shownHints = defineTextPerAssignment('quorate.hints.', 'The number of hints shown');
 
+const ProgramSchema = v.object({ assignment: v.string(), source: v.string() });
+
+/** Passes a draft from the editor to the page that opens its cluster. A link therefore cannot start one. */
+export const startingProgram = new SingleItem({
+  key: 'quorate.starting',
+  area: 'sessionStorage',
+  contents: 'The draft for which Run on real tabs was pressed, until its cluster opens',
+  lifetime: 'site',
+  codec: json(ProgramSchema),
+});
+
+const ProgramConsentSchema = v.object({
+  /** The source that the user last started in the room. */
+  started: v.exactOptional(v.string()),
+  wasAsked: v.exactOptional(v.boolean()),
+  /** What the user's nodes run when another member starts a program. */
+  choice: v.exactOptional(v.picklist(['same', 'own'])),
+});
+export type ProgramConsent = v.InferOutput<typeof ProgramConsentSchema>;
+
+export const programConsents = new Family({
+  key: 'quorate.consent.',
+  id: 'CODE',
+  contents: 'The draft that the user has started in a free cluster, and whether they run other members’ code',
+  lifetime: { getOwner: (code) => ['room', code] },
+  codec: json(ProgramConsentSchema),
+});
+
 /** Each stage as `assignment/stage`, separated by spaces. */
 export const passedStages = new SingleItem({
   key: 'quorate.passed',

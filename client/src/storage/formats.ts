@@ -39,6 +39,8 @@ export const formats: readonly Format[] = [
   code.uneditedDrafts,
   code.downloadedDrafts,
   code.playedDrafts,
+  code.startingProgram,
+  code.programConsents,
   code.passedStages,
   code.shownHints,
   code.recentCourses,

@@ -50,6 +50,7 @@ export function sampleClaim(
       disabledRules: ['election-restriction'],
       quorumSizes: { quorumSize: number() },
     },
+    output: 'delivered',
     problem: {
       'title.en': 'Error',
       'title.ko': '오류',

@@ -372,6 +372,7 @@ export class VirtualTab {
       this.spares.get(slot) ?? new VirtualTab(`${this.id.slice(0, 8)} ${slot}`, this.#environment);
     this.spares.set(slot, spare);
     spare.#launch = launch;
+    spare.loadProgram = this.loadProgram;
     let isStopped = false;
     scheduler.soon(() => {
       if (spare.isOpen) spare.kill();

@@ -42,6 +42,7 @@ function createNodeHandle(
   { identity, origin }: IdentityClaim,
   room: string,
   listener: NodeListener,
+  getRoom: () => Room,
 ): NodeHandle {
   const { nodeId, keys, generation } = identity;
   return new NodeHandle({
@@ -51,7 +52,7 @@ function createNodeHandle(
     fence: { generation },
     isReturning: origin === 'returning',
     listener,
-    createWorker: startWorker,
+    createWorker: (callbacks) => startWorker(callbacks, getRoom),
     ...browserPageEnvironment,
   });
 }
@@ -84,7 +85,7 @@ export function createBrowserRoom(
   const signer = createSigner(identity);
   const ports = createBrowserMeshDependencies(() => signaling.iceServers);
   const meshIdentity = createMeshIdentityProvider(code, signer, options.admission);
-  return new Room({
+  const room: Room = new Room({
     self,
     identity: meshIdentity,
     code,
@@ -102,9 +103,10 @@ export function createBrowserRoom(
     recovery,
     admitted,
     signer: claim === null ? null : signer,
-    createNode: claim === null ? null : (listener) => createNodeHandle(claim, code, listener),
+    createNode: claim === null ? null : (listener) => createNodeHandle(claim, code, listener, () => room),
     setSignalingEnabled: (wanted) => (wanted ? signaling.resume() : signaling.pause()),
     pingServer: (onReply) => signaling.ping(onReply),
     ...options,
   });
+  return room;
 }

@@ -4,6 +4,8 @@ import { type Credentials, NodeIdSchema, type RoomPolicy, type Ticket } from '@q
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import { maxGroupMembers } from '../../api/seating.js';
+import type { GroupActivity } from '../../api/types.js';
+import { prepareOwnProgram } from '../../editor/programs/consent.js';
 import { retryWhileUnreachable } from '../../net/browser/retry.js';
 import { type SignalingClient, SignalingError } from '../../net/index.js';
 import { createObserverIdentity, type UnclaimedIdentity } from '../../node/index.js';
@@ -16,7 +18,9 @@ import {
   signFirstDocumentVersion,
 } from '../../room/state/index.js';
 import { signTicket } from '../../room/upkeep/index.js';
+import { startingProgram } from '../../storage/code.js';
 import { isRoomErased, watcherSessions } from '../../storage/rooms.js';
+import { parseRoute } from '../../ui/platform/routes.js';
 import { chosenSpeed } from '../../workbench/setup/speed.js';
 
 /* The parts of a connection that only a spectator or a tab that signs tickets or documents needs. They are not in a student's first download. */
@@ -47,9 +51,14 @@ export async function createHost(
   }
 }
 
-/** Returns a new room's document with one group, in which the host and everyone who joins run Raft. */
+/** Returns a new room's document with one group, in which the host and everyone who joins run Raft or the host's draft. */
 export function assignFirstCluster(document: RoomDocument): RoomDocument {
-  const activity = { kind: 'protocol', protocol: 'raft', options: getFreeClusterOptions('raft') } as const;
+  const [route, program] = [parseRoute(), startingProgram.load()];
+  startingProgram.erase();
+  const activity: GroupActivity =
+    route.page === 'host' && program?.assignment === route.play
+      ? prepareOwnProgram(document.code, document.host, program)
+      : { kind: 'protocol', protocol: 'raft', options: getFreeClusterOptions('raft') };
   return {
     ...document,
     presets: document.presets && { ...document.presets, allowFreeText: true },

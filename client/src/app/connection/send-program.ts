@@ -1,7 +1,8 @@
 import nodeProgramUrl from 'node-program-url';
 import { loadEngineBytes } from '../../browser/sandbox-engine.js';
+import { chooseSource } from '../../editor/programs/consent.js';
 import type { ProgramFiles, ProgramRequest } from '../../node/worker/messages.js';
-import { readDraft } from '../../storage/code.js';
+import type { Room } from '../../room/index.js';
 import { explainMissingFeature } from '../../workbench/browser-support/missing-feature.js';
 import { copyScriptToBlobUrl } from './worker-copy.js';
 
@@ -20,7 +21,7 @@ let scriptUrl = import.meta.env.DEV ? nodeProgramUrl : null;
  * Sends a node worker what it needs to run a user's program, and resolves once it has compiled that program. If this
  * rejects, the caller must terminate the worker.
  */
-export async function sendProgram({ options, port }: ProgramRequest): Promise<void> {
+export async function sendProgram({ options, port }: ProgramRequest, room: Room): Promise<void> {
   const missing = explainMissingFeature('WebAssembly');
   if (missing !== null) throw new Error(missing);
   const [url, wasm] = await Promise.all([
@@ -28,7 +29,7 @@ export async function sendProgram({ options, port }: ProgramRequest): Promise<vo
     loadEngineBytes(),
   ]);
   scriptUrl = url;
-  const source = options.source ?? readDraft(options.assignment);
+  const source = chooseSource(room, options);
   port.postMessage({ scriptUrl, wasm, source } satisfies ProgramFiles);
   await new Promise((resolve, reject) => {
     port.onmessage = resolve;

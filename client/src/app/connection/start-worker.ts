@@ -2,6 +2,7 @@ import { signal } from '@preact/signals';
 import nodeWorkerUrl from 'node-worker-url';
 import type { NodeWorkerCallbacks, NodeWorkerConnection } from '../../node/index.js';
 import type { FromWorkerMessage, ProgramRequest } from '../../node/worker/messages.js';
+import type { Room } from '../../room/index.js';
 import { copyScriptToBlobUrl } from './worker-copy.js';
 
 /** Blob URL of the in-memory copy of the worker's scripts, or null if they have not been copied. */
@@ -41,7 +42,10 @@ export function cacheWorkerScripts(): void {
  * Starts the Web Worker that runs this tab's node. It prefers the in-memory copy of the scripts, because the
  * server may be offline or upgraded.
  */
-export function startWorker({ onMessage, onError }: NodeWorkerCallbacks): NodeWorkerConnection {
+export function startWorker(
+  { onMessage, onError }: NodeWorkerCallbacks,
+  getRoom: () => Room,
+): NodeWorkerConnection {
   const [started = createWorker()] = warmWorkers;
   if (started === null) {
     setTimeout(() => onError('this browser could not start a worker'));
@@ -52,7 +56,7 @@ export function startWorker({ onMessage, onError }: NodeWorkerCallbacks): NodeWo
   worker.onmessage = ({ data }: MessageEvent<FromWorkerMessage | ProgramRequest>) => {
     if (data.type !== 'loadProgram') return onMessage(data);
     import('./send-program.js')
-      .then(({ sendProgram }) => sendProgram(data))
+      .then(({ sendProgram }) => sendProgram(data, getRoom()))
       .catch((cause: unknown) => onError(`its program could not be loaded (${String(cause)})`));
   };
   worker.onerror = (event: Event) => {

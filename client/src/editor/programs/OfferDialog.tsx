@@ -4,7 +4,7 @@ import { useIsNarrow } from '../../ui/hooks/media-queries.js';
 import { usePeriodicRerender } from '../../ui/hooks/timers.js';
 import { formatRoute } from '../../ui/platform/routes.js';
 import { type Action, ActionButton, controlRoom } from '../../workbench/actions/action.js';
-import { getRoomInfo, isSpectator, showsLessonOrLab } from '../../workbench/stores/room.js';
+import { getRoomInfo, isSpectator, isStudyGroup, showsLessonOrLab } from '../../workbench/stores/room.js';
 import { programsText } from './text.js';
 import { useAssignments } from './use-assignments.js';
 import './programs.css';
@@ -13,7 +13,8 @@ export const offerDialogName = 'offer-code';
 
 const openOfferDialog: Action = {
   label: () => `${programsText.value.offerTitle}…`,
-  isAvailable: ({ room }) => getRoomInfo(room) !== null && !isSpectator(room) && !showsLessonOrLab(room),
+  isAvailable: ({ room }) =>
+    getRoomInfo(room) !== null && !isStudyGroup(room) && !isSpectator(room) && !showsLessonOrLab(room),
   perform: ({ navigation }) => navigation.toggleOverlay(offerDialogName),
 };
 
@@ -22,7 +23,7 @@ export function OfferButton() {
   return useIsNarrow() ? null : <ActionButton action={openOfferDialog} />;
 }
 
-/** Lists the user's drafts, and sends one of them to the host. */
+/** Lists the user's drafts, and sends one of them to the teacher. */
 export function OfferDialog() {
   const text = programsText.value;
   const [offered, setOffered] = useState<string | null>(null);

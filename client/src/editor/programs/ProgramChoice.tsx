@@ -85,16 +85,23 @@ export function ReviewDialog() {
   return (
     <div class="program-dialog wide">
       <h2>{text.codeOf(roster.nameOf(node))}</h2>
-      <ol class="offered-source" lang="en">
-        {toVisibleLines(source).map((line, i) => (
-          <li key={i}>{line}</li>
-        ))}
-      </ol>
+      <SourceLines source={source} />
       <div class="buttons">
         <Button kind="main" onClick={accept}>
           {text.accept}
         </Button>
       </div>
     </div>
+  );
+}
+
+/** Another user's source, with its line numbers and without hidden characters. */
+export function SourceLines({ source }: { readonly source: string }) {
+  return (
+    <ol class="offered-source" lang="en">
+      {toVisibleLines(source).map((line, i) => (
+        <li key={i}>{line}</li>
+      ))}
+    </ol>
   );
 }

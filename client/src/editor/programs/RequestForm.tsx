@@ -16,10 +16,10 @@ import './programs.css';
 /** Sends one of the assignment's requests. A student can send it only to their own node. */
 export function RequestForm() {
   const stores = useStores();
-  const { cluster, room, roster, commands } = stores;
+  const { cluster, room, roster, commands, navigation } = stores;
   const text = programsText.value;
   const { options, voters } = cluster.status.value;
-  const samples = useAssignments().find(({ id }) => id === Object(options).assignment)?.sampleRequests ?? [];
+  const samples = useAssignments().find(({ id }) => id === Object(options).assignment)?.sampleRequests;
   const [typed, setTyped] = useState<string | null>(null);
   const [chosen, setChosen] = useState<string | null>(null);
   const [outcome, setOutcome] = useState('');
@@ -27,7 +27,8 @@ export function RequestForm() {
   // The playground has its own way to choose a node.
   const targets = voters.filter((id) => id === roster.self?.id || canManageRoom(room));
   const target = targets.find((id) => id === (chosen ?? roster.self?.id)) ?? targets[0];
-  if (samples.length === 0 || target === undefined) return null;
+  if (samples === undefined || target === undefined) return null;
+  if (samples.length === 0) return <p>{text.noRequests}</p>;
   const line = typed ?? JSON.stringify(samples[0]);
   const disabledReason = commands.historyDisabledReason();
   const label = (id: string) => text.requestTo(roster.nameOf(id), getProgramId(voters, id));
@@ -68,7 +69,11 @@ export function RequestForm() {
             key={i}
             kind="quiet"
             disabledReason={disabledReason}
-            onClick={() => submit(JSON.stringify(sample))}
+            onClick={() => {
+              submit(JSON.stringify(sample));
+              // An example is well formed, and the dialog would cover its messages and its outcome.
+              navigation.overlay.value = null;
+            }}
           >
             {Object.values(sample).join(' ')}
           </Button>
@@ -110,8 +115,10 @@ async function sendRequest(
   try {
     const request: Json = JSON.parse(line);
     show(text.sent);
-    if (client !== null)
-      return show(text.reply(redact(JSON.stringify((await client.propose(request)).value))));
+    if (client !== null) {
+      const { value } = await client.propose(request);
+      return show(value === null ? text.acknowledged : text.reply(redact(JSON.stringify(value))));
+    }
     await control.propose(node, request, getRunId(cluster));
     show(text.replied);
   } catch (error) {

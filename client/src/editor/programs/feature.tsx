@@ -4,18 +4,30 @@ import { formatRoute } from '../../ui/platform/routes.js';
 import type { Feature } from '../../workbench/feature.js';
 import { getLobbyProtocol } from '../../workbench/setup/run-choices.js';
 import { useStores } from '../../workbench/stores/index.js';
+import { isStudyGroup } from '../../workbench/stores/room.js';
+import { findRunningProgram, isAtOwnCluster } from './actions.js';
 import { OfferButton, OfferDialog, offerDialogName } from './OfferDialog.js';
+import {
+  DraftItem,
+  JoinDialog,
+  joinDialogName,
+  ProgramCard,
+  ProgramEffects,
+  ReplaceDialog,
+  replaceDialogName,
+} from './OwnCluster.js';
 import { ProgramChoice, ReviewDialog, reviewDialogName } from './ProgramChoice.js';
 import { RequestForm } from './RequestForm.js';
 import { programsText } from './text.js';
 import { useAssignments } from './use-assignments.js';
 import './programs.css';
 
-/** Runs users' programs: offering code, choosing the code for a run, and sending an assignment's requests. */
+/** Runs users' programs: a member's draft in a free cluster, the code that a teacher chooses, and an assignment's requests. */
 export const programs: Feature = {
   slots: {
     startOptions: (stores) =>
       stores.room !== null &&
+      !isStudyGroup(stores.room) &&
       !isRunActive(stores.cluster) &&
       getLobbyProtocol(stores) === 'custom' && <ProgramChoice />,
     menuItems: ({ cluster }) => (
@@ -26,12 +38,22 @@ export const programs: Feature = {
         <OfferButton />
       </>
     ),
-    dialog: (_, { name }) =>
-      name === offerDialogName ? <OfferDialog /> : name === reviewDialogName && <ReviewDialog />,
+    protocolItems: (stores) => isAtOwnCluster(stores) && <DraftItem />,
+    background: (stores) => isAtOwnCluster(stores) && <ProgramEffects />,
+    suggestion: (stores) => {
+      const program = findRunningProgram(stores);
+      return program !== null && <ProgramCard program={program} />;
+    },
+    dialog: (stores, { name }) => {
+      const program = name === joinDialogName ? findRunningProgram(stores) : null;
+      if (program !== null) return <JoinDialog program={program} />;
+      if (name === replaceDialogName) return <ReplaceDialog />;
+      return name === offerDialogName ? <OfferDialog /> : name === reviewDialogName && <ReviewDialog />;
+    },
     commandInput: ({ room, cluster }) =>
       getProtocolKind(cluster) === 'custom' && (
         <>
-          {room !== null && <RunningCode />}
+          {room !== null && !isStudyGroup(room) && <RunningCode />}
           <RequestForm key={cluster.status.value.run} />
         </>
       ),
@@ -46,7 +68,7 @@ function EditLink({ assignment }: { readonly assignment: string }) {
   );
 }
 
-/** Names the assignment of a room's run. If this tab runs its own draft, it also links to the editor. */
+/** Names the assignment of a class's run. If this tab runs its own draft, it also links to the editor. */
 function RunningCode() {
   const { cluster, roster } = useStores();
   const text = programsText.value;

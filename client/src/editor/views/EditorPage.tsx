@@ -106,7 +106,7 @@ function Notices({ workspace }: Props) {
         </p>
       )}
       {notice.value !== null && (
-        <div class={`editor-notice ${notice.value === 'replaced' ? '' : 'error'}`}>
+        <div class={`editor-notice ${notice.value === 'replaced' || notice.value === 'sent' ? '' : 'error'}`}>
           <p role="alert">
             {notice.value === 'notSource'
               ? text.notices.notSource(programLimits.sourceLength)

@@ -4,6 +4,7 @@ import { useTransientText } from '../../ui/hooks/timers.js';
 import './editor-page.css';
 import { FileButton } from '../../ui/FileButton.js';
 import { Menu } from '../../ui/Menu.js';
+import { isOfflineFile } from '../../ui/platform/routes.js';
 import { formatDateTime } from '../../ui/text/format-time.js';
 import { editorText } from '../text.js';
 import type { Workspace } from '../workspace.js';
@@ -25,9 +26,16 @@ export function Toolbar({ workspace }: Props) {
       )}
       {origin === 'draft' ? (
         workspace.course === null && (
-          <Button title={text.playTitle} onClick={() => workspace.play()}>
-            {text.play}
-          </Button>
+          <>
+            <Button title={text.playTitle} onClick={() => workspace.play()}>
+              {text.play}
+            </Button>
+            {hasServer() && (
+              <Button title={text.realTabsTitle} onClick={() => workspace.runOnRealTabs()}>
+                {text.realTabs}
+              </Button>
+            )}
+          </>
         )
       ) : (
         <a class="button" href={workspace.formatUrl()}>
@@ -38,6 +46,11 @@ export function Toolbar({ workspace }: Props) {
       <FileMenu workspace={workspace} />
     </>
   );
+}
+
+/** Returns whether this copy of the site can open a room. */
+function hasServer(): boolean {
+  return !isOfflineFile && !document.documentElement.hasAttribute('data-static-site');
 }
 
 /** Says where the draft is saved. It also handles Ctrl+S, with which a browser would save the page's HTML. */

@@ -39,7 +39,7 @@ function listOutputs({ observation }: ReportedNode): readonly string[] {
 }
 
 /** Returns the last string literal in a text, which is usually the value of a request, message or output. */
-export function findLastString(text: string): string | undefined {
+function findLastString(text: string): string | undefined {
   // The search takes quadratic time, and the text is another tab's.
   const literal = text
     .slice(0, maxSearchedLength)

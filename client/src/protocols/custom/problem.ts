@@ -29,3 +29,11 @@ export function describeProblem(problem: EventFields, names: readonly string[]):
   });
   return { text: read('title'), why: typeof line === 'number' ? text.atLine(why, line) : why };
 }
+
+/** Says which nodes an error has stopped, and at which line. `names` are marked up. */
+export function describeStop(problem: EventFields, names: readonly string[]): string {
+  const { line } = problem;
+  const text = customText.value;
+  const title = describeProblem(problem, []).text;
+  return text.stopped(names, typeof line === 'number' ? text.atLine(title, line) : title);
+}

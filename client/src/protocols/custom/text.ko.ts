@@ -1,5 +1,6 @@
 import { formatEventField, getNodeNameFromField } from '../../ui/text/event-sentences.js';
 import { appendKoreanParticle } from '../../ui/text/josa.js';
+import { summarizeNames } from '../../ui/text/lists.ko.js';
 import type { customText } from './text.js';
 
 export const custom: typeof customText.value = {
@@ -8,6 +9,7 @@ export const custom: typeof customText.value = {
   fields: { outputs: '최근 출력' },
   named: (name, id) => `${name}(${id})`,
   atLine: (explanation, line) => `${explanation} (${line}행)`,
+  stopped: (names, error) => `${summarizeNames(names)}의 실행이 중단되었습니다: ${error}`,
   causes: {
     'output-safety': '관련된 노드의 잘못이 아닐 수도 있습니다',
     'node-rules': '직접 규칙을 어긴 노드만 잘못한 것으로 봅니다',

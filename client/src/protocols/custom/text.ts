@@ -1,5 +1,6 @@
 import { defineSentences, formatEventField, getNodeNameFromField } from '../../ui/text/event-sentences.js';
 import { defineText } from '../../ui/text/language.js';
+import { summarizeNames } from '../../ui/text/lists.en.js';
 
 export const customText = defineText('custom', {
   name: 'Custom protocol',
@@ -7,6 +8,7 @@ export const customText = defineText('custom', {
   fields: { outputs: 'latest outputs' },
   named: (name: string, id: string) => `${name} (${id})`,
   atLine: (explanation: string, line: number) => `${explanation} (line ${line})`,
+  stopped: (names: readonly string[], error: string) => `${summarizeNames(names)} stopped: ${error}.`,
   causes: {
     'output-safety': 'the nodes involved are not necessarily at fault',
     'node-rules': 'a node is faulty if its own steps break a rule',

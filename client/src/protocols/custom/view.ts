@@ -5,6 +5,7 @@ import { withNote } from '../../cluster/state/narration/narration.js';
 import type { TraceRules } from '../../cluster/state/trace-rules.js';
 import { findLeader } from '../../room/observation/index.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
+import type { Claim } from '../claim.js';
 import { describeCommand } from '../common/log/author.js';
 import { combineText } from '../protocol-text.js';
 import type {
@@ -16,7 +17,8 @@ import type {
   ProtocolView,
   StoredTable,
 } from '../protocol-view.js';
-import { customFigure, findLastString } from './figure.js';
+import { customFigure } from './figure.js';
+import { trackOutcome } from './outcomes.js';
 import { describeProblem, getProgramId } from './problem.js';
 import { customText } from './text.js';
 
@@ -30,17 +32,9 @@ const trace: TraceRules = {
     'note:output': onlyRepeats,
     'note:log': onlyRepeats,
   },
-  // The narration's notes are each node's latest error or broken rule since it started, and the latest request.
-  narrate: (narration, event, when) => {
-    if (event.type === 'note' && event.code === 'request') {
-      const json = String(event.data['value']);
-      const notes = narration.notes.filter(({ code }) => code !== 'request');
-      return withNote(
-        { ...narration, notes },
-        { ...event, data: { value: findLastString(json) ?? '' } },
-        when,
-      );
-    }
+  // The narration's notes are each node's latest error or broken rule since it started.
+  narrate: (before, event, when) => {
+    const narration = event.type === 'note' ? trackOutcome(before, event, when) : before;
     const isProblem = event.type === 'note' && ['program-failed', 'rule-violated'].includes(event.code);
     if (!isProblem && event.type !== 'started') return narration;
     const cleared = { ...narration, notes: narration.notes.filter(({ node }) => node !== event.node) };
@@ -79,14 +73,38 @@ function describeRun(run: NarratedRun, { sinceMs }: Episode): Progress {
     count: listCurrentStates(narration).length,
     of: run.quorum.voters.length,
   } as const;
-  const request = narration.notes.findLast(({ code }) => code === 'request');
-  if (request !== undefined && request.seenMs >= Math.max(sinceMs, progress?.seenMs ?? 0)) {
-    const submission = { author: request.node, text: String(request.data['value']) };
+  const recent = narration.events.filter(({ seenMs }) => seenMs >= Math.max(sinceMs, progress?.seenMs ?? 0));
+  const requestIndex = recent.findLastIndex(({ kind }) => kind === 'program-request');
+  const request = recent[requestIndex];
+  const results = recent.slice(requestIndex + 1);
+  const output = results.findLast((event) => event.kind === 'program-output');
+  const reply = results.findLast(({ kind }) => kind === 'program-reply');
+  const replied: Claim | null =
+    reply?.kind === 'program-reply' ? { kind: 'program-reply', node: reply.node, value: reply.value } : null;
+  if (output !== undefined) {
+    const { nodes, value } = output;
+    const text = { kind: 'program-output', nodes, output: output.output, value, of: running.of } as const;
+    return { stage: 'decided', text, why: [replied ?? running] };
+  }
+  if (replied !== null) return { stage: 'changed', text: replied, why: [running] };
+  if (request?.kind === 'program-request') {
+    const submission = { author: request.node, text: request.value };
     return { stage: 'working', text: describeCommand('submitted', run, submission), why: [running] };
   }
-  const leader = findLeader(narration.nodeTable);
+  const leader = findLeader(narration.nodeTable) ?? findAnnouncedLeader(run);
   if (leader === null) return { stage: 'changed', text: running, why: [] };
   return { stage: 'changed', text: { kind: 'program-leads', node: leader }, why: [running] };
+}
+
+/** Returns the latest node to output that it leads, if its program displays no role and has not stopped since. */
+function findAnnouncedLeader({ state: { narration } }: NarratedRun): NodeId | null {
+  const elected = narration.events.findLast((event) => event.kind === 'elected');
+  if (elected === undefined) return null;
+  const known = narration.nodeTable.get(elected.node);
+  const hasRestarted = narration.events
+    .slice(narration.events.indexOf(elected))
+    .some((event) => event.kind === 'restarted' && event.node === elected.node);
+  return known?.kind === 'up' && known.observation.role === '' && !hasRestarted ? elected.node : null;
 }
 
 /**

@@ -74,8 +74,8 @@ function define<Entries extends v.ObjectEntries>(folder: Folder, entries: Entrie
 
 /** The first matching route of a folder applies. The last one matches every URL. */
 const routes = {
-  /** With `start=cluster`, the room has no teacher and runs Raft at once. */
-  host: define('', { name: text, start: optionalText, ...roomOptions }, 'host=1'),
+  /** With `start=cluster`, the room has no teacher and runs Raft at once, or the editor's draft of `play`. */
+  host: define('', { name: text, start: optionalText, play: optionalText, ...roomOptions }, 'host=1'),
   watch: define('', { room: roomCode, ...roomOptions }, 'watch=1'),
   /** With `holder`, the tab runs that member's spare node. */
   join: define('', { room: roomCode, name: text, holder: optionalText, ...roomOptions }),

@@ -2,7 +2,7 @@ import { Notice } from '../../ui/Notice.js';
 import { type Action, ActionButton, controlRun } from '../actions/action.js';
 import { joinAsNewNode } from '../actions/page-actions.js';
 import { useStores } from '../stores/index.js';
-import { isHost } from '../stores/room.js';
+import { isHost, isStudyGroup } from '../stores/room.js';
 import { nodeFailureText } from './node-failure.text.js';
 import './node-failure.css';
 
@@ -16,7 +16,8 @@ const restartOwnNode: Action = {
 export function NodeFailureNotice() {
   const { room, connection } = useStores();
   const failure = connection?.nodeFailure?.value ?? null;
-  if (failure === null) return null;
+  // At a table, the headline and So far already name a program's error and its line.
+  if (failure === null || (failure.kind === 'program' && isStudyGroup(room))) return null;
   const text = nodeFailureText.value;
   const { kind, reason } = failure;
   const isDiskUnreadable = kind === 'unreadable-disk';

@@ -70,8 +70,11 @@ function describeWaiting({ self, tabOf }: DisplayedRun, awaited: readonly NodeId
 function narrateEpisode(stores: Stores, run: NarratedRun): HeadlineClaims | null {
   const opening = describeOpening(stores, run);
   if (opening !== null) return { ...toHeadline(opening), isImpersonal: true };
-  const { nodeTable, committed } = run.state.narration;
-  if (run.quorum.voters.length > 0 && run.quorum.voters.every((node) => nodeTable.get(node)?.kind !== 'up'))
+  const { nodeTable, committed, notes, events } = run.state.narration;
+  const isAllDown =
+    run.quorum.voters.length > 0 && run.quorum.voters.every((node) => nodeTable.get(node)?.kind !== 'up');
+  // An error in a user's program often stops every node, and its author needs the line.
+  if (isAllDown && !notes.some(({ code }) => code === 'program-failed'))
     return {
       text: [{ kind: 'all-down' }],
       why:
@@ -91,6 +94,7 @@ function narrateEpisode(stores: Stores, run: NarratedRun): HeadlineClaims | null
   const commandMs =
     (hasSucceeded ? undefined : own?.changedMs) ??
     (submission && findSubmissionMs(run.state.narration, submission)) ??
+    events.findLast(({ kind }) => kind === 'program-request')?.seenMs ??
     Number.NEGATIVE_INFINITY;
   const candidates = causes.filter(({ isFault, seenMs, untilMs = seenMs }) => isFault || untilMs > commandMs);
   const episode: Episode = {

@@ -15,6 +15,7 @@ import {
 import { clusterToLocalTime, localToClusterTime } from '../../cluster/state/view-state/clock.js';
 import type { Claim } from '../../protocols/claim.js';
 import { describeCommand } from '../../protocols/common/log/author.js';
+import { describeStop } from '../../protocols/custom/problem.js';
 import { listAgreementViolations } from '../../room/observation/index.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { joinSentences, markUpNodeName } from '../../ui/text/sentence.js';
@@ -47,6 +48,7 @@ const causes: ReadonlySet<(TimelineEvent | Milestone)['kind']> = new Set([
   'proposes',
   'broadcast',
   'retried',
+  'program-request',
 ]);
 
 /** Returns the latest outcomes of the displayed run, oldest first. */
@@ -81,7 +83,7 @@ export function listOutcomes(stores: Source): readonly Outcome[] {
   });
 }
 
-/** Removes from an outage the spares that stopped because they were no longer voters, and a situation's crashed nodes. */
+/** Removes from an outage the spares that stopped because they were no longer voters, a situation's crashed nodes, and failed programs. */
 function omitExpectedOutages(stores: Source, event: TimelineEvent): readonly TimelineEvent[] {
   if (event.kind !== 'crashed') return [event];
   const { narration } = stores.viewStore.timelineView.peek();
@@ -93,9 +95,23 @@ function omitExpectedOutages(stores: Source, event: TimelineEvent): readonly Tim
     !hasReturned(narration, node, event.atMs);
   const nodes = event.nodes.filter(
     (node) =>
-      !isReplaced(node) && !isTypedCrash(stores.cluster.situation.peek(), narration, node, event.atMs),
+      !isReplaced(node) &&
+      !hasProgramFailed(narration, node, event.seenMs) &&
+      !isTypedCrash(stores.cluster.situation.peek(), narration, node, event.atMs),
   );
   return nodes.length === 0 ? [] : [{ ...event, nodes }];
+}
+
+/** Returns whether the incarnation that ended at `seenMs` has its own line, with its program's error. */
+function hasProgramFailed({ events }: Narration, node: string, seenMs: number): boolean {
+  const countRestarts = (untilMs: number): number =>
+    events.filter((each) => each.kind === 'restarted' && each.node === node && each.seenMs <= untilMs).length;
+  return events.some(
+    (each) =>
+      each.kind === 'program-failed' &&
+      each.nodes.includes(node) &&
+      countRestarts(each.seenMs) === countRestarts(seenMs),
+  );
 }
 
 function hasReturned({ events }: Narration, node: string, sinceMs: number): boolean {
@@ -161,16 +177,8 @@ export function describeTimelineEvent(stores: Source, event: TimelineEvent): str
       );
     case 'elected':
       return text.elected(name(event.node), wording.leader, wording.epochLabel(event.epoch));
-    case 'crashed': {
-      const { narration } = viewStore.timelineView.peek();
-      const classify = (node: string) => classifyOutage(narration, node, event.atMs);
-      return joinSentences(
-        ...(['crashed', 'silent', 'left'] as const).map((kind) => {
-          const nodes = event.nodes.filter((node) => classify(node) === kind);
-          return nodes.length === 0 ? '' : text[kind](nodes.map(name));
-        }),
-      );
-    }
+    case 'crashed':
+      return describeOutage(viewStore.timelineView.peek().narration, event, name);
     case 'restarted': {
       if (event.isReconnection) return text.reconnected(name(event.node));
       if (event.isDiskLost) return text.diskLost(name(event.node));
@@ -213,6 +221,14 @@ export function describeTimelineEvent(stores: Source, event: TimelineEvent): str
         : text.broadcast(name(event.node), quoteUserText(event.text));
     case 'delivered-by-all':
       return text.deliveredByAll(quoteUserText(event.text));
+    case 'program-request':
+      return render({ ...event, kind: 'submitted', origin: 'user' });
+    case 'program-reply':
+      return render({ ...event, kind: event.kind });
+    case 'program-output':
+      return render({ ...event, of: cluster.status.peek().voters.length });
+    case 'program-failed':
+      return describeStop(event.problem, event.nodes.map(name));
   }
 }
 
@@ -222,6 +238,19 @@ function isCorrupted({ viewStore }: Source, { index, epoch, isDisputed }: Comman
   return (
     (isDisputed === true || internalEntries.get(index)?.has(epoch) === true) &&
     listAgreementViolations(viewStore.safety.peek()).length > 0
+  );
+}
+
+function describeOutage(
+  narration: Narration,
+  event: Extract<TimelineEvent, { kind: 'crashed' }>,
+  name: (node: string) => string,
+): string {
+  return joinSentences(
+    ...(['crashed', 'silent', 'left'] as const).map((kind) => {
+      const nodes = event.nodes.filter((node) => classifyOutage(narration, node, event.atMs) === kind);
+      return nodes.length === 0 ? '' : historyText.value[kind](nodes.map(name));
+    }),
   );
 }
 

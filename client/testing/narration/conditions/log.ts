@@ -18,11 +18,20 @@ import {
 
 const leads = each((node, real) => node.isLeader && !real.isStale(node));
 
+function hasNoted(real: RealCluster, node: string, code: string, text: string): boolean {
+  return real
+    .listEvents('note', node)
+    .some((note) => note.code === code && String(note.data['value']).includes(text));
+}
+
 export const logConditions: Conditions<LogClaims> = {
   leads,
   'newly-leads': leads,
   'still-leads': leads,
   'program-leads': leads,
+  'program-output': ({ nodes, value, of }, real) =>
+    of === real.voters.length && nodes.every((node) => hasNoted(real, node, 'output', JSON.stringify(value))),
+  'program-reply': ({ node, value }, real) => hasNoted(real, node, 'reply', value),
   'no-leader': denial((_, real) => real.nodes.every((node) => !node.isLeader || real.isStale(node))),
   'leader-lacks-quorum': denial((_, real) =>
     real.nodes.some((node) =>

@@ -61,7 +61,9 @@ export function createCustomProtocol(
             if (event.type === 'start') {
               const voter = state.voters.indexOf(state.self);
               sandboxes[voter] ??= captureOutcome(createSandbox);
-              const runsSameCode = (node: NodeId) => state.options.source !== null || nodes.has(node);
+              // A tab can run its own draft in place of the run's source.
+              const isShared = source !== null && state.options.source === source;
+              const runsSameCode = (node: NodeId) => isShared || nodes.has(node);
               nodes.set(
                 state.self,
                 new ProgramNode(state, assignment, sandboxes[voter], runsSameCode, event.disk),

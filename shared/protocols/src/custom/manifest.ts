@@ -21,6 +21,8 @@ const optionsSchema = v.strictObject({
    * The source code that every voter runs, or null if each voter runs the code that its own user has written.
    */
   source: v.nullish(submissionSchema.entries.source, null),
+  /** The member of a room without a teacher who has started `source`. It is a label, and grants nothing. */
+  author: v.exactOptional(v.pipe(v.string(), v.maxLength(64))),
 });
 export type CustomOptions = Readonly<v.InferOutput<typeof optionsSchema>>;
 

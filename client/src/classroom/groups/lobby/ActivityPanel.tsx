@@ -4,6 +4,8 @@ import { redact } from '../../../ui/redaction/redact.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
 import { actionText } from '../../../workbench/actions/action.text.js';
 import { Slot } from '../../../workbench/feature.js';
+import { useStores } from '../../../workbench/stores/index.js';
+import { isStudyGroup } from '../../../workbench/stores/room.js';
 import { listUnits } from '../../curriculum.js';
 import { SettingsButton } from '../../lobby/StartPanel.js';
 import { leaveSetup, startActivity } from '../actions.js';
@@ -71,12 +73,14 @@ function LabOption({ activity }: { readonly activity: GroupActivity }) {
 
 /** A drop-down with the guided lessons and the protocols. */
 function OtherActivitySelect() {
+  const { room } = useStores();
   const text = groupLobbyText.value;
   const chosen = getChosenActivity();
   const sections = [
     {
       label: text.freeExperiments,
-      activities: [...listProtocolNames(), 'custom'].map(
+      // Without a teacher, the protocol menu runs a member's draft.
+      activities: [...listProtocolNames(), ...(isStudyGroup(room) ? [] : ['custom'])].map(
         (protocol): GroupActivity => ({ kind: 'protocol', protocol }),
       ),
     },

@@ -65,7 +65,27 @@ export type TimelineEvent = EventTime &
     | { readonly kind: 'broadcast'; readonly node: NodeId; readonly text: string; readonly count: number }
     /** Every running node has delivered the broadcast. */
     | { readonly kind: 'delivered-by-all'; readonly text: string }
+    /** A user's program has received a request at `node`, or has replied to one with a result. */
+    | { readonly kind: 'program-request' | 'program-reply'; readonly node: NodeId; readonly value: string }
+    /** The programs of `nodes` have made the same output, which `key` identifies. */
+    | {
+        readonly kind: 'program-output';
+        readonly key: string;
+        readonly nodes: readonly NodeId[];
+        readonly output: ProgramOutput;
+        readonly value: string;
+      }
+    /** The programs of `nodes` have stopped with the same kind of error at the same line, which `key` identifies. */
+    | {
+        readonly kind: 'program-failed';
+        readonly key: string;
+        readonly nodes: readonly NodeId[];
+        readonly problem: Extract<TraceEvent, { readonly type: 'note' }>['data'];
+      }
   );
+
+/** What a user's program has done with a value. */
+export type ProgramOutput = 'delivered' | 'decided' | 'committed' | 'executed';
 
 /** Maximum number of timeline events to keep, which is enough for a one-hour class. */
 const maxTimelineEvents = 400;

@@ -22,6 +22,7 @@ type Status = Pick<
   TabRecord,
   | 'left'
   | 'isLeaving'
+  | 'joinsProgram'
   | 'nodeState'
   | 'crashedBy'
   | 'diskLosses'
@@ -51,13 +52,19 @@ export class OwnRecord {
   constructor(context: OwnRecordDependencies) {
     this.#context = context;
     // The projector's panel is kept, so that a reload does not count as a new selection.
-    const { answerCount, diskLosses, projectorPanel = null } = context.roster.get(context.self) ?? {};
+    const {
+      answerCount,
+      joinsProgram,
+      diskLosses,
+      projectorPanel = null,
+    } = context.roster.get(context.self) ?? {};
     const projector = { projectorReplay: null, projectorOverlay: null, projectorPanel };
     this.#status = {
       left: false,
       nodeState: 'idle',
       answered: 0,
       ...(answerCount && { answerCount }),
+      ...(joinsProgram && { joinsProgram }),
       ...(diskLosses && { diskLosses }),
       ...projector,
     };

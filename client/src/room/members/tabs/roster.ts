@@ -54,6 +54,8 @@ export const TabRecordSchema = v.object({
   left: v.boolean(),
   /** True while the tab waits for its group to replace its nodes, in order to leave. */
   isLeaving: v.exactOptional(v.boolean()),
+  /** True if the tab's user has agreed to be a node of the program that another member has started. */
+  joinsProgram: v.exactOptional(v.boolean()),
   nodeState: v.picklist(['idle', 'running', 'crashed']),
   /** The other tab that has crashed this tab's node. */
   crashedBy: v.exactOptional(NodeIdSchema),

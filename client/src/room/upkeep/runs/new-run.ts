@@ -90,7 +90,9 @@ export function startGroupRun(
     );
   }
   // The first voter is PBFT's first primary, which should be up.
-  const people = listPeople(room).sort((a, b) => Number(room.isUp(b)) - Number(room.isUp(a)));
+  const people = listPeople(room, protocol.name === 'custom').sort(
+    (a, b) => Number(room.isUp(b)) - Number(room.isUp(a)),
+  );
   const holder = chooseHolder(room, people);
   const count = countSpares(protocol.name, people.length);
   const build = (latest: RoomDocument): RunEntry => {

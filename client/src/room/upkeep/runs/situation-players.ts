@@ -36,7 +36,7 @@ export function gatherPlayers(
 }
 
 function listAtTable(room: Room): Candidates {
-  const people = listPeople(room).filter((node) => room.isResponding(node));
+  const people = listPeople(room, false).filter((node) => room.isResponding(node));
   const linked = people.filter((node) => isAtTable(room, node));
   // Spares that are registered already can start without a teacher.
   const countHeld = (node: NodeId): number => listSpares(room.document, [node]).length;

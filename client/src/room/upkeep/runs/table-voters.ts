@@ -31,14 +31,20 @@ export function listExcluded(room: Room): NodeId[] {
   );
 }
 
-/** Returns the members who should be voters. An absent one is a crashed voter, and one who is leaving is none. */
-export function listPeople(room: Room): NodeId[] {
+/**
+ * Returns the members who should be voters. An absent one is a crashed voter, and one who is leaving
+ * is none. A member's program has only its author and those who have agreed to join it.
+ */
+export function listPeople(room: Room, isForProgram = room.run?.protocol === 'custom'): NodeId[] {
   const excluded = listExcluded(room);
-  return (
-    room.document?.group?.members.filter(
-      (node) => !excluded.includes(node) && !room.presence.roster.get(node)?.isLeaving,
-    ) ?? []
-  );
+  const activity = room.document?.groupWork?.assignment?.activity;
+  const author: unknown =
+    isForProgram && activity?.kind === 'protocol' ? Object(activity.options).author : undefined;
+  const isVoter = (node: NodeId): boolean => {
+    const { isLeaving, joinsProgram } = room.presence.roster.get(node) ?? {};
+    return !isLeaving && (author === undefined || author === node || joinsProgram === true);
+  };
+  return room.document?.group?.members.filter((node) => !excluded.includes(node) && isVoter(node)) ?? [];
 }
 
 /** Returns the people who are present and are not among `servers`, in a free cluster that will add them. */

@@ -14,11 +14,17 @@ const leads =
 const holders = ({ count, of, isLowerBound }: Pick<ClaimFields, 'count' | 'of' | 'isLowerBound'>): string =>
   count === of ? `노드 ${of}개가 모두` : `노드 ${of}개 중 ${isLowerBound ? '적어도 ' : ''}${count}개가`;
 
+const outputVerbs = { delivered: '전달', decided: '결정', committed: '커밋', executed: '실행' } as const;
+
 export const logSentences: typeof english.value = {
   leads: leads(''),
   'newly-leads': leads('새 '),
   'still-leads': leads('계속 '),
   'program-leads': ({ node }, { terms }) => `${subject(node)} ${terms.leader}입니다.`,
+  'program-output': ({ nodes, output, value, of }) =>
+    `${nodes.length === of ? '모든 노드가' : subject(nodes)} ${object(`“${value}”`)} ${outputVerbs[output]}했습니다.`,
+  'program-reply': ({ node, value }) =>
+    `${subject(node)} ${appendKoreanParticle(`“${value}”`, '으로/로')} 응답했습니다.`,
   'no-leader': (_, { terms }) => `${subject(terms.leader)} 없습니다.`,
   'leader-lacks-quorum': (_, { terms }) => `${subject(terms.leader)} 정족수를 잃었습니다.`,
   'stale-leader': ({ node, epoch, otherEpoch }, { terms }) =>

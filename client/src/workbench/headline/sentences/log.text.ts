@@ -17,6 +17,9 @@ export const logSentences = defineText<Sentences<LogClaims>>('logSentences', {
   'newly-leads': leads('the new'),
   'still-leads': leads('still the'),
   'program-leads': ({ node }, { terms }) => `${node} is the ${terms.leader}.`,
+  'program-output': ({ nodes, output, value, of }) =>
+    `${nodes.length === of ? 'Every node' : summarizeNames(nodes)} ${output} “${value}”.`,
+  'program-reply': ({ node, value }) => `${node} replied “${value}”.`,
   'no-leader': (_, { terms }) => `There is no ${terms.leader}.`,
   'leader-lacks-quorum': (_, { terms }) => `The ${terms.leader} has no quorum.`,
   'stale-leader': ({ node, epoch, otherEpoch }, { terms }) =>
