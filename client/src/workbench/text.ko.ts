@@ -132,7 +132,7 @@ export const command: typeof commandText.value = {
     'put /class/a 42 · get /class/a · cas /class/a 42 43 · delete /class/a · list /class · 그 밖의 입력은 모든 노드에 로그 순서대로 전달됩니다(원자적 브로드캐스트)',
   problems: {
     empty: '단어나 명령을 입력하세요. 예: put /class/a 42',
-    path: '/class/a 같은 경로를 입력하세요.',
+    path: '경로는 /class/a처럼 /로 시작해야 합니다.',
     value: 'put에는 값이 필요합니다: put /class/a 42',
     cas: 'cas에는 이전 값과 새 값이 필요합니다: cas /class/a 42 43',
     extra: '경로 뒤의 내용을 지우세요.',

@@ -125,7 +125,7 @@ export const commandText = defineText('command', {
     'put /class/a 42 · get /class/a · cas /class/a 42 43 · delete /class/a · list /class · any other text: atomic broadcast, in log order',
   problems: {
     empty: 'Enter a word, or a command such as put /class/a 42.',
-    path: 'Add a path, such as /class/a.',
+    path: 'Start the path with a slash: /class/a.',
     value: 'put needs a value: put /class/a 42.',
     cas: 'cas needs the old value and the new value: cas /class/a 42 43.',
     extra: 'Remove the text after the path.',

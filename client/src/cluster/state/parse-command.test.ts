@@ -21,7 +21,9 @@ describe('parseCommand', () => {
   it('reports the specific problem with an invalid line', () => {
     expect(commandOf('')).toBe('empty');
     expect(commandOf('push /a 1')).toBe('unknown');
-    expect(commandOf('put a 1')).toBe('path');
+    expect(commandOf('get lunch')).toBe('unknown');
+    expect(commandOf('list')).toBe('unknown');
+    expect(commandOf('put class/a 1')).toBe('path');
     expect(commandOf('put /a')).toBe('value');
     expect(commandOf('cas /a 1')).toBe('cas');
     expect(commandOf('get /a /b')).toBe('extra');

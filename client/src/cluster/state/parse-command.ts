@@ -1,7 +1,7 @@
 import { parseValueText } from '@quorate/runtime/store';
 import type { Command } from '../../api/types.js';
 
-/** The reason why a line is not a valid command. `unknown` means that it starts with no command's verb. */
+/** The reason why a line is not a valid command. `unknown` means that it does not start with a command's verb and a path. */
 export type CommandParseError = 'empty' | 'unknown' | 'path' | 'value' | 'cas' | 'extra' | 'number';
 
 export type CommandParseResult =
@@ -21,7 +21,8 @@ export function parseCommand(line: string): CommandParseResult {
   if (op === '') return problem('empty');
   if (op !== 'put' && op !== 'get' && op !== 'delete' && op !== 'cas' && op !== 'list')
     return problem('unknown');
-  if (!path.startsWith('/')) return problem('path');
+  // Without a slash it is an ordinary phrase, such as `get lunch`.
+  if (!path.startsWith('/')) return problem(path.includes('/') ? 'path' : 'unknown');
   switch (op) {
     case 'put':
       if (rest === '') return problem('value');

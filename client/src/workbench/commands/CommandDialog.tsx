@@ -23,7 +23,7 @@ export function CommandDialog() {
   );
 }
 
-/** Under a replicated log, a line that starts with a verb such as `put` is a store command. Any other is a value. */
+/** Under a replicated log, a line that starts with a verb such as `put` and a path is a store command. Any other is a value. */
 function CommandForm() {
   const stores = useStores();
   const { cluster, commands, navigation } = stores;
