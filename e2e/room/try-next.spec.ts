@@ -69,21 +69,16 @@ test('the suggestions alone lead from Start a cluster to two colluding replicas 
   await follow(page, /Restart \w+ and \w+\./);
   await follow(page, 'off from the rest');
   await follow(page, 'Heal the network.');
-  await follow(page, /Make .* lie\./);
-  await follow(page, 'Submit “soup”.');
+  await follow(page, /Make .* lie about “soup”/);
   await expect(getNarration(page)).toContainText(
     'different values, and Raft tolerates only crashes',
     patiently,
   );
   await follow(page, 'Switch to PBFT.');
-  await follow(page, /Make .* lie\./);
-  await follow(page, 'Submit “pizza”.');
-  await follow(page, /stop lying|follow the protocol/);
-  await follow(page, /Make .* lie\./);
-  await follow(page, 'Submit “tea”.');
+  await follow(page, /Make .* lie about “pizza”/);
+  await follow(page, /Make .* lie about “tea”/);
   await follow(page, /Make (?!your)\w+( and \w+)? collude\./);
   await follow(page, 'Make your node collude.');
-  await follow(page, 'Submit “soup”.');
   await expect(getNarration(page)).toContainText(/violated.*(tea.*soup|soup.*tea)/, patiently);
   await expect(getCard(page)).toContainText('Play a lab.', patiently);
 });

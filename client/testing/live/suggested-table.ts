@@ -1,5 +1,5 @@
 import { expect, vi } from 'vitest';
-import { describeAnswer, noAttempts, trackAttempts } from '../../src/classroom/try-next/answers.js';
+import { type AnswerState, describeAnswer, trackAnswer } from '../../src/classroom/try-next/answers.js';
 import { chooseSuggestion, type Suggestion } from '../../src/classroom/try-next/choose-suggestion.js';
 import { identify } from '../../src/classroom/try-next/experiments.js';
 import { type Presentation, presentSuggestion } from '../../src/classroom/try-next/present-step.js';
@@ -7,6 +7,7 @@ import { recordDoneExperiments } from '../../src/classroom/try-next/record-done.
 import { readTableState } from '../../src/classroom/try-next/table-state.js';
 import { stripMarkup } from '../../src/ui/text/sentence.js';
 import { isActionAvailable, performAction } from '../../src/workbench/actions/action.js';
+import { togglePause } from '../../src/workbench/actions/page-actions.js';
 import { getChosenOptions } from '../../src/workbench/setup/run-choices.js';
 import type { Stores } from '../../src/workbench/stores/index.js';
 import { SimulatedConnection } from '../dev/simulated-connection.js';
@@ -31,8 +32,10 @@ export class SuggestedTable {
   readonly taken: string[] = [];
   /** Each answer that the last phone showed when a step was taken. */
   readonly answers: string[] = [];
+  /** How many presses it took to follow the cards. Closing or reopening a tab counts as one. */
+  actionCount = 0;
   readonly #transcript: string[] = [];
-  #attempts = noAttempts;
+  #answer: AnswerState | null = null;
 
   constructor(size: number, seed: number) {
     vi.stubGlobal('matchMedia', () => ({ matches: true }));
@@ -64,6 +67,12 @@ export class SuggestedTable {
     return suggestion && { suggestion, ...presentSuggestion(stores, state, suggestion) };
   }
 
+  /** Returns the answer on the last phone's card. */
+  readAnswer(): string | null {
+    const answer = describeAnswer(this.#answer);
+    return answer && stripMarkup(answer);
+  }
+
   /** Waits until every phone shows the same step that a person can take, and returns it. Returns null if none is left. */
   async awaitSuggestion(): Promise<Suggestion | null> {
     let [last, sinceMs] = ['', 0];
@@ -88,13 +97,15 @@ export class SuggestedTable {
     const { experiment, step } = suggestion;
     const before = this.#describe(this.anyone);
     this.taken.push(`${identify(experiment)} ${step.kind}`);
-    const answer = describeAnswer(this.#attempts);
-    if (answer !== null) this.answers.push(stripMarkup(answer));
+    const answer = this.readAnswer();
+    if (answer !== null) this.answers.push(answer);
+    this.actionCount += 1;
     if (step.kind === 'closeTab') this.close(this.getPhone(step.node));
     else if (step.kind === 'return') this.bringBack(this.getPhone(step.node));
     // The labs have tests of their own.
     else if (step.kind === 'chooseLab') await this.finish(identify(experiment));
-    else this.#press('nodes' in step ? step.nodes : []);
+    else if (step.kind === 'paused') performAction(togglePause, this.anyone.stores);
+    else this.#press();
     for (let ms = 0; this.awake.some((phone) => this.#describe(phone) === before); ms += turnMs) {
       if (ms > stepMs) this.fail(`${before} has no effect`);
       await this.pass(turnMs);
@@ -104,7 +115,7 @@ export class SuggestedTable {
 
   /** Follows the suggestions until the records have an experiment as done. */
   async followUntilDone(id: string): Promise<void> {
-    const maxSteps = this.taken.length + 60;
+    const maxSteps = this.taken.length + 80;
     for (await this.awaitSuggestion(); !this.listFinished().includes(id); await this.awaitSuggestion())
       if (this.taken.length > maxSteps || !(await this.follow())) this.fail(`${id} is never done`);
   }
@@ -140,7 +151,7 @@ export class SuggestedTable {
       await vi.advanceTimersByTimeAsync(turnMs);
       const last = this.awake.at(-1);
       const state = last && readTableState(last.stores);
-      if (state) this.#attempts = trackAttempts(this.#attempts, chooseSuggestion(state), state);
+      if (state) this.#answer = trackAnswer(this.#answer, chooseSuggestion(state), state);
     }
   }
 
@@ -162,20 +173,18 @@ export class SuggestedTable {
     return expect.fail(`${problem}\n${this.#transcript.join('\n')}`);
   }
 
-  /** Presses the button on the phone of each person among `nodes` or, if there is none, on the first phone that has it. */
-  #press(nodes: readonly string[]): void {
-    const able = this.awake.flatMap((phone) => {
-      const { action, instruction = '' } = this.read(phone) ?? {};
-      const isEnabled =
-        action && isActionAvailable(action, phone.stores) && !action.disabledReason?.(phone.stores);
-      return isEnabled ? { ...phone, action, instruction } : [];
-    });
-    if (able.length === 0) this.fail('no phone has a button');
-    const isPersonal = able.every(({ tab }) => nodes.includes(tab.id));
-    for (const { tab, stores, action, instruction } of isPersonal ? able : able.slice(0, 1)) {
+  /** Presses the card's button on the first phone that has one. */
+  #press(): void {
+    for (const phone of this.awake) {
+      const { tab, stores } = phone;
+      const { action, instruction = '', confirmation } = this.read(phone) ?? {};
+      if (!action || !isActionAvailable(action, stores) || action.disabledReason?.(stores)) continue;
       this.note(`${tab.name} reads “${stripMarkup(instruction)}” and presses ${action.label(stores)}`);
+      if (confirmation !== undefined) this.actionCount += 1;
       performAction(action, stores);
+      return;
     }
+    this.fail('no phone has a button');
   }
 
   #describe(phone: Phone): string {

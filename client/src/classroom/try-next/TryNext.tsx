@@ -7,7 +7,7 @@ import { ActionButton, isActionAvailable } from '../../workbench/actions/action.
 import { actionText } from '../../workbench/actions/action.text.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { hideSuggestions, skipSuggestion } from './actions.js';
-import { describeAnswer, noAttempts, trackAttempts } from './answers.js';
+import { type AnswerState, describeAnswer, trackAnswer } from './answers.js';
 import { chooseSuggestion, type Suggestion } from './choose-suggestion.js';
 import { type Experiment, experiments, identify } from './experiments.js';
 import { type Presentation, presentSuggestion } from './present-step.js';
@@ -21,7 +21,7 @@ export function TryNext() {
   const text = tryNextText.value;
   const table = readTableState(stores);
   const suggestion = table && chooseSuggestion(table);
-  const presentation =
+  const presentation: Presentation =
     table === null
       ? { instruction: text.steps.wait, question: '' }
       : suggestion === null
@@ -29,11 +29,12 @@ export function TryNext() {
         : presentSuggestion(stores, table, suggestion);
   const key = JSON.stringify(suggestion && [identify(suggestion.experiment), suggestion.step]);
   const card = useSteady(key, { stepKey: key, suggestion, ...presentation });
-  const attempts = useRef(noAttempts);
-  if (table !== null) attempts.current = trackAttempts(attempts.current, card.suggestion, table);
+  const isOutdated = card.stepKey !== key;
+  const answer = useRef<AnswerState | null>(null);
+  if (table !== null) answer.current = trackAnswer(answer.current, isOutdated ? null : suggestion, table);
   return (
-    <section class="try-next" aria-label={text.title}>
-      <Card {...card} answer={describeAnswer(attempts.current)} isOutdated={card.stepKey !== key} />
+    <section class={card.isQuiet ? 'try-next quiet' : 'try-next'} aria-label={text.title}>
+      <Card {...card} answer={describeAnswer(answer.current)} isOutdated={isOutdated} />
       <Menu label={text.options}>
         {suggestion !== null && <ActionButton action={skipSuggestion(suggestion)} />}
         <ActionButton action={hideSuggestions} />
@@ -67,7 +68,7 @@ type CardProps = Presentation & {
 };
 
 function Card({ stepKey: key, suggestion, answer, isOutdated, ...presentation }: CardProps) {
-  const { instruction, question, action, confirmation, isAutomatic } = presentation;
+  const { instruction, question, action, confirmation, isAutomatic, isQuiet } = presentation;
   const stores = useStores();
   // A press concerns one step, and is forgotten when the table has moved on.
   const [press, setPress] = useState<{ readonly key: string; readonly state: 'asking' | 'working' } | null>(
@@ -104,7 +105,7 @@ function Card({ stepKey: key, suggestion, answer, isOutdated, ...presentation }:
     <>
       <div class="try-next-words" ref={words} tabIndex={-1} aria-live="polite" aria-atomic="true">
         {(answer === null || isAsking) && (
-          <small aria-hidden="true">{describePlace(suggestion?.experiment)}</small>
+          <small aria-hidden="true">{describePlace(isQuiet ? undefined : suggestion?.experiment)}</small>
         )}
         {isAsking ? (
           <p>{actionText.value.erases}</p>
@@ -132,7 +133,7 @@ function Card({ stepKey: key, suggestion, answer, isOutdated, ...presentation }:
       {isAsking && <Button onClick={() => setPress(null)}>{tryNextText.value.buttons.cancel}</Button>}
       {action !== undefined && state !== 'working' && isActionAvailable(action, stores) && (
         <Button
-          kind="main"
+          kind={isQuiet && !isAsking ? 'plain' : 'main'}
           label={`${tryNextText.value.title}: ${label}`}
           disabledReason={stores.commands.historyDisabledReason() ?? action.disabledReason?.(stores)}
           onClick={onClick}

@@ -1,73 +1,52 @@
-import { isSameRequest } from '../../cluster/state/narration/command-entry.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
-import type { Suggestion } from './choose-suggestion.js';
-import type { Experiment } from './experiments.js';
+import { listRunnable, type Suggestion } from './choose-suggestion.js';
+import { identify, type Question } from './experiments.js';
 import { isWaiting } from './steps.js';
 import type { TableState } from './table-state.js';
 import { tryNextText } from './text.js';
 
-type Attempt = {
-  readonly experiment: Experiment;
-  /** The state in which this page first suggested the experiment. */
-  readonly start: TableState;
-  /** The latest state in which this page saw it done. A record does not count, because it may be a skip. */
-  readonly outcome: TableState | null;
+type Answer = {
+  readonly question: Question;
+  readonly value: string;
+  /** The state in which this page saw the outcome. A record does not count, because it may be a skip. */
+  readonly table: TableState;
+  /** The first step that the card has asked anybody to take since, as JSON. The answer goes once the table has begun it. */
+  readonly nextStep: string | null;
 };
 
-/** The experiment that a card suggests, and the one before it. */
-export type Attempts = {
-  readonly current: Attempt | null;
-  /** It is forgotten once the table has begun `firstStep`. */
-  readonly previous: Attempt | null;
-  /** The first step that the current experiment asked anybody to take, as JSON. */
-  readonly firstStep: string | null;
+/** What a card remembers in order to answer each question once. */
+export type AnswerState = {
+  /** The experiments that were finished when the card appeared, or that it has answered. */
+  readonly answered: readonly string[];
+  readonly latest: Answer | null;
 };
 
-export const noAttempts: Attempts = { current: null, previous: null, firstStep: null };
-
-/** Returns the attempts after a card has shown a suggestion in a state. */
-export function trackAttempts(before: Attempts, shown: Suggestion | null, table: TableState): Attempts {
-  const { current, previous, firstStep } =
-    shown?.experiment === before.current?.experiment
-      ? before
-      : {
-          current: shown && { experiment: shown.experiment, start: table, outcome: null },
-          previous: before.current,
-          firstStep: null,
-        };
-  const observe = (attempt: Attempt | null): Attempt | null =>
-    attempt?.experiment.protocol === table.protocol && attempt.experiment.isDone(table)
-      ? { ...attempt, outcome: table }
-      : attempt;
-  const step = shown === null || isWaiting(shown.step) ? null : JSON.stringify(shown.step);
-  return {
-    current: observe(current),
-    // Another page's record can arrive before this page sees the outcome.
-    previous: firstStep === null || firstStep === step ? observe(previous) : null,
-    firstStep: firstStep ?? step,
-  };
+/** Returns the state after a card has seen a table. `shown` is null unless the card shows that table's suggestion. */
+export function trackAnswer(
+  before: AnswerState | null,
+  shown: Suggestion | null,
+  table: TableState,
+): AnswerState {
+  let { answered, latest } = before ?? { answered: table.finished, latest: null };
+  for (const experiment of listRunnable(table)) {
+    const { question, findOutcome } = experiment;
+    const outcome = answered.includes(identify(experiment)) ? null : findOutcome(table);
+    if (outcome === null) continue;
+    answered = [...answered, identify(experiment)];
+    if (question in tryNextText.value.answers) latest = { question, ...outcome, table, nextStep: null };
+  }
+  if (latest?.table.run !== table.run || latest.table.isViolated !== table.isViolated)
+    return { answered, latest: null };
+  if (shown === null) return { answered, latest };
+  const step = isWaiting(shown.step) ? null : JSON.stringify(shown.step);
+  const nextStep = latest.nextStep ?? step;
+  return { answered, latest: nextStep === step ? { ...latest, nextStep } : null };
 }
 
-/** Returns the answer to the previous experiment's question, or null if there is none to show. */
-export function describeAnswer({ previous }: Attempts): string | null {
-  if (!previous?.outcome) return null;
-  const { answers, keptValue, committedValue, majority } = tryNextText.value;
-  const { experiment, start, outcome } = previous;
-  const { question } = experiment;
-  if (question === 'invite' || question === 'lab' || question === 'recover') return null;
-  if (question === 'commit') return majority(outcome.quorum, outcome.voters.length);
-  const committed = outcome.isViolated ? [] : [...outcome.history.committed.values()];
-  // A value that was committed by the new leader did not have to survive the crash.
-  const kept = committed.filter(({ seenMs }) => seenMs < findElectionMs(outcome)).at(-1);
-  if (question === 'loseLeader' && kept) return keptValue(quoteUserText(kept.text));
-  // A new leader may have overwritten the value that was waiting.
-  const waiting = [...start.history.uncommitted.values()];
-  const saved = committed.findLast((entry) => waiting.some((each) => isSameRequest(each, entry)));
-  if (question === 'regainQuorum' && saved) return committedValue(quoteUserText(saved.text));
-  return answers[question];
-}
-
-/** Returns when this page saw the latest election, which followed the leader's crash. */
-function findElectionMs({ history }: TableState): number {
-  return history.events.findLast(({ kind }) => kind === 'elected')?.seenMs ?? Number.POSITIVE_INFINITY;
+/** Returns the answer to the question that the table has just settled, or null if there is none to show. */
+export function describeAnswer(state: AnswerState | null): string | null {
+  if (!state?.latest) return null;
+  const { question, value, table } = state.latest;
+  const describe = tryNextText.value.answers[question];
+  return describe?.(value && quoteUserText(value), table.quorum, table.voters.length) ?? null;
 }

@@ -1,32 +1,45 @@
 import { type Experiment, experiments, identify } from './experiments.js';
-import type { Step } from './steps.js';
+import { isRepair, type Repair, type Step } from './steps.js';
 import type { TableState } from './table-state.js';
 
 export type Suggestion = {
   readonly experiment: Experiment;
   readonly step: Step;
-  /** True if the step only undoes something that would spoil the experiment. */
-  readonly isPreparation: boolean;
+  /** True if something that the table has done would spoil the experiment. The card then asks for nothing. */
+  readonly isSpoiled: boolean;
 };
+
+/** Returns the experiments that can have an outcome under the running protocol. */
+export function listRunnable({ protocol }: TableState): readonly Experiment[] {
+  return experiments.filter((each) => (each.protocol ?? protocol) === protocol);
+}
 
 /** Returns the ids of the experiments that are done in this state, and that no record has yet. */
 export function listNewlyDone(table: TableState): readonly string[] {
-  return listOpen(table)
-    .filter(({ protocol, isDone }) => protocol === table.protocol && isDone(table))
+  return listRunnable(table)
+    .filter((each) => !table.finished.includes(identify(each)) && each.findOutcome(table) !== null)
     .map(identify);
 }
 
 /**
- * Returns the next step of the first experiment that is possible and neither done nor skipped, or null if there is none.
- * The running protocol's experiments come first, so a table that has chosen a protocol is not sent back to Raft.
+ * Returns the first open experiment of the running protocol that the table's faults do not spoil, with its next step.
+ * If they spoil all, it returns the first. Other protocols come last, so a table that has chosen one is not sent back
+ * to Raft. Returns null if no experiment is left.
  */
 export function chooseSuggestion(recorded: TableState): Suggestion | null {
-  const done = listNewlyDone(recorded);
   // The records follow a moment later, and a spare's tab cannot write one.
-  if (done.length > 0) return chooseSuggestion({ ...recorded, finished: [...recorded.finished, ...done] });
-  const possible = listOpen(recorded).filter(({ isPossible }) => isPossible?.(recorded) ?? true);
-  const experiment = possible.find(({ protocol }) => protocol === recorded.protocol) ?? possible[0];
-  return experiment === undefined ? null : { experiment, ...chooseStep(experiment, recorded) };
+  const table = { ...recorded, finished: [...recorded.finished, ...listNewlyDone(recorded)] };
+  const open = experiments.filter((experiment) => isOpen(experiment, table));
+  // An experiment whose fault is present cannot wait.
+  const own = open
+    .filter(({ protocol }) => protocol === table.protocol)
+    .sort((a, b) => Number(b.follows !== undefined) - Number(a.follows !== undefined));
+  const candidates = (own.length > 0 ? own : open.slice(0, 1)).map((each) => suggest(each, table));
+  const chosen = candidates.find(({ isSpoiled }) => !isSpoiled) ?? candidates[0];
+  if (chosen === undefined) return null;
+  // A pause is the easiest way to crash a sender between two of its messages.
+  const isHeldUp = table.isPaused && chosen.step.kind !== 'crash';
+  return isHeldUp ? { ...chosen, step: { kind: 'paused' } } : chosen;
 }
 
 /** Returns the ids that skipping a suggestion finishes. Declining another protocol skips all of its experiments. */
@@ -37,29 +50,37 @@ export function listSkipped({ experiment, step }: Suggestion): readonly string[]
   return experiments.filter(isSkipped).map(identify);
 }
 
-function listOpen({ finished, protocol: running }: TableState): readonly Experiment[] {
-  return experiments.filter(
-    ({ protocol, question, follows }) =>
-      !finished.includes(identify({ protocol, question })) &&
-      (follows === undefined ||
-        (protocol === running && finished.includes(identify({ protocol, question: follows })))),
+function isOpen({ protocol, question, follows, isPossible }: Experiment, table: TableState): boolean {
+  const { finished } = table;
+  return (
+    !finished.includes(identify({ protocol, question })) &&
+    (follows === undefined ||
+      (protocol === table.protocol && finished.includes(identify({ protocol, question: follows })))) &&
+    (isPossible?.(table) ?? true)
   );
 }
 
-function chooseStep(
-  { protocol, follows, needs, act }: Experiment,
-  table: TableState,
-): Omit<Suggestion, 'experiment'> {
-  if (protocol === null || needs.length === 0) return { step: act(table), isPreparation: false };
-  if (protocol !== table.protocol) return { step: { kind: 'switch', protocol }, isPreparation: false };
-  // Nothing within a run repairs a violation.
-  if (table.isViolated) return { step: { kind: 'startOver' }, isPreparation: true };
-  if (table.isPaused) return { step: { kind: 'resume' }, isPreparation: true };
-  for (const need of needs) {
-    const step = need(table);
-    if (step !== null) return { step, isPreparation: true };
-  }
+function suggest(experiment: Experiment, table: TableState): Suggestion {
+  const { protocol, follows, needs, act } = experiment;
+  if (needs.length === 0) return { experiment, step: act(table), isSpoiled: false };
+  if (protocol !== null && protocol !== table.protocol)
+    return { experiment, step: { kind: 'switch', protocol }, isSpoiled: false };
+  const unmet = needs.flatMap((need) => need(table) ?? []);
+  const [first] = unmet;
+  if (first !== undefined)
+    return isRepair(first)
+      ? setUp(experiment, unmet.filter(isRepair))
+      : { experiment, step: first, isSpoiled: first.kind === 'return' };
   const step = act(table);
   // A node's return is the action only of an experiment that repairs a fault.
-  return { step, isPreparation: follows === undefined && ['restart', 'return'].includes(step.kind) };
+  if (follows === undefined && step.kind === 'restart') return setUp(experiment, [step]);
+  return { experiment, step, isSpoiled: follows === undefined && step.kind === 'return' };
+}
+
+function setUp(experiment: Experiment, all: readonly Repair[]): Suggestion {
+  const byKind = new Map(all.map((repair) => [repair.kind, repair]));
+  // A new run has none of the other faults.
+  const startOver = byKind.get('startOver');
+  const repairs = startOver ? [startOver] : [...byKind.values()];
+  return { experiment, step: { kind: 'setUp', repairs }, isSpoiled: true };
 }

@@ -1,24 +1,40 @@
-import { isLeader } from '@quorate/protocols/core';
-import { findConnectedComponents, isLinkCut } from '../../api/majorities.js';
-import { findLatestSubmission } from '../../cluster/state/narration/current-state.js';
+import * as outcomes from './outcomes.js';
 import {
   allCorrect,
   aQuorum,
   bringBack,
   correctExcept,
+  crash,
   everyone,
   fixedVoters,
-  lacksQuorum,
-  listFollowers,
+  listActors,
   type Need,
   neverByzantineExcept,
+  noViolation,
   type Step,
-  stepFor,
   submit,
   wait,
   watch,
   workingLinks,
 } from './steps.js';
+import {
+  claimsToLead,
+  colludes,
+  equivocates,
+  findLyingBackup,
+  findSpread,
+  hasBallot,
+  hasDecided,
+  hasLostLeader,
+  hasPrimaryLied,
+  hasTwoLeaders,
+  isLeaderInMinority,
+  isRecovering,
+  isSettled,
+  lacksQuorum,
+  listByzantine,
+  listFollowers,
+} from './table-facts.js';
 import { isDown, isSpare, type TableState, type Voter } from './table-state.js';
 import type { tryNextText } from './text.js';
 
@@ -29,15 +45,14 @@ export type Experiment = {
   /** The protocol that it runs under, or null if any will do. */
   readonly protocol: string | null;
   readonly question: Question;
-  /** The experiment whose fault this one repairs. This one is neither suggested nor done before that one. */
+  /** The experiment whose fault this one repairs. This one is suggested only after that one, and while the fault lasts. */
   readonly follows?: Question;
   readonly isPossible?: (table: TableState) => boolean;
-  /** The conditions without which its action would have another outcome, in the order in which they are established. */
+  /** The conditions without which its action would have another outcome. They leave its own fault alone. */
   readonly needs: readonly Need[];
   /** Returns its next step, once those conditions hold. */
   readonly act: (table: TableState) => Step;
-  /** Returns whether the outcome has answered the question, however the table got there. */
-  readonly isDone: (table: TableState) => boolean;
+  readonly findOutcome: outcomes.FindOutcome;
 };
 
 type Plan = Omit<Experiment, 'protocol'>;
@@ -48,17 +63,20 @@ const commit: Plan = {
   question: 'commit',
   needs: [workingLinks, aQuorum, allCorrect],
   act: (table) => submit(table, 0),
-  isDone: ({ history }) => history.committed.size > 0,
+  findOutcome: outcomes.committed,
 };
 
-const invite: Plan = {
+const invite: Experiment = {
+  protocol: 'raft',
   question: 'invite',
   // A laptop can first show what closing a tab does, which a lone phone cannot.
-  isPossible: ({ aloneOn, mayChooseLab, finished }) =>
-    mayChooseLab && (aloneOn === 'phone' || finished.includes(identify({ protocol: 'raft', ...comeBack }))),
+  isPossible: (table) => {
+    const hasClosedTab = table.finished.includes(identify({ protocol: 'raft', ...loseLeader }));
+    return table.mayChooseLab && (table.aloneOn === 'phone' || (hasClosedTab && !awaitsOldLeader(table)));
+  },
   needs: [],
   act: () => ({ kind: 'invite' }),
-  isDone: ({ aloneOn }) => aloneOn === null,
+  findOutcome: outcomes.invited,
 };
 
 const loseLeader: Plan = {
@@ -76,15 +94,16 @@ const loseLeader: Plan = {
     if (moved !== undefined) return isSettled(table) ? { kind: 'takeOver', node: moved.id } : wait;
     return spares[0] ? { kind: 'openTab', node: spares[0].id } : { kind: 'crash', nodes: [leader.id] };
   },
-  isDone: (table) => hasLostLeader(table) && isSettled(table),
+  findOutcome: outcomes.leaderReplaced,
 };
 
 const comeBack: Plan = {
   question: 'comeBack',
   follows: 'loseLeader',
+  isPossible: awaitsOldLeader,
   needs: [workingLinks, allCorrect],
   act: (table) => (table.voters.some(isDown) && bringBack(table, false)) || watch,
-  isDone: (table) => table.up.length === table.voters.length && isSettled(table),
+  findOutcome: outcomes.leaderReturned,
 };
 
 const loseQuorum: Plan = {
@@ -92,32 +111,36 @@ const loseQuorum: Plan = {
   needs: [
     workingLinks,
     allCorrect,
-    (now) => (now.leader && !now.isChangingVoters ? null : (aQuorum(now) ?? wait)),
+    (now) => (now.isChangingVoters ? (aQuorum(now) ?? wait) : now.leader || lacksQuorum(now) ? null : wait),
   ],
   act: (table) => {
     const surplus = Math.max(0, table.up.length - table.quorum + 1);
-    const crash = stepFor('crash', listFollowers(table).slice(0, surplus));
-    return crash ?? (lacksQuorum(table) ? submit(table, 1) : wait);
+    return crash(listFollowers(table).slice(0, surplus)) ?? (lacksQuorum(table) ? submit(table, 1) : wait);
   },
-  isDone: (table) => {
-    const { leader, up } = table;
-    if (leader === undefined || !lacksQuorum(table)) return false;
-    const { lastIndex, commitIndex } = leader.observation;
-    return lastIndex > commitIndex && up.every(({ observation }) => observation.lastIndex === lastIndex);
-  },
+  findOutcome: outcomes.commitBlocked,
 };
 
 const regainQuorum: Plan = {
   question: 'regainQuorum',
   follows: 'loseQuorum',
+  isPossible: (table) =>
+    lacksQuorum(table) || (outcomes.findEndedOutage(table) !== null && isRecovering(table)),
   needs: [workingLinks, allCorrect],
-  act: (table) => aQuorum(table) ?? watch,
-  isDone: (table) => table.up.length >= table.quorum && isSettled(table),
+  act: (table) =>
+    table.leader && lacksQuorum(table) && !table.hasPendingCommand
+      ? submit(table, 1)
+      : (aQuorum(table) ?? watch),
+  findOutcome: outcomes.commitsResumed,
 };
 
 const partition: Plan = {
   question: 'partition',
-  needs: [(now) => (isLeaderInMinority(now) ? null : workingLinks(now)), everyone, allCorrect, fixedVoters],
+  needs: [
+    (now) => (isLeaderInMinority(now) ? null : workingLinks(now)),
+    (now) => (isLeaderInMinority(now) ? null : everyone(now)),
+    allCorrect,
+    fixedVoters,
+  ],
   act: (table) => {
     const { leader, voters, quorum } = table;
     if (isLeaderInMinority(table)) return watch;
@@ -125,15 +148,16 @@ const partition: Plan = {
     const minority = [leader, ...listFollowers(table)].slice(0, voters.length - quorum);
     return { kind: 'partition', nodes: minority.map(({ id }) => id) };
   },
-  isDone: ({ up, linkFaults }) => linkFaults.length > 0 && up.filter(claimsToLead).length > 1,
+  findOutcome: outcomes.twoLeaders,
 };
 
 const heal: Plan = {
   question: 'heal',
   follows: 'partition',
+  isPossible: (table) => hasTwoLeaders(table) || (outcomes.hadTwoLeaders(table) && isRecovering(table)),
   needs: [aQuorum, allCorrect],
   act: (table) => workingLinks(table) ?? watch,
-  isDone: (table) => table.linkFaults.length === 0 && isSettled(table),
+  findOutcome: outcomes.leaderDeposed,
 };
 
 /* Byzantine faults */
@@ -141,35 +165,34 @@ const heal: Plan = {
 const lyingLeader: Plan = {
   question: 'lyingLeader',
   isPossible: ({ mayLie }) => mayLie,
-  needs: [workingLinks, everyone, neverByzantineExcept(isLyingLeader), fixedVoters],
-  act: (table) => makeLeaderLie(table) ?? submit(table, 2),
-  isDone: ({ isViolated, voters }) => isViolated && voters.some(equivocates),
+  needs: [
+    workingLinks,
+    everyone,
+    neverByzantineExcept((voter, now) => voter === now.voters.find(equivocates)),
+    fixedVoters,
+  ],
+  act: (table) => {
+    const { leader, up } = table;
+    const byzantine = up.find(equivocates);
+    if (leader === undefined) return wait;
+    if (byzantine === undefined) return { kind: 'lie', nodes: [leader.id], value: 2 };
+    if (byzantine === leader) return submit(table, 2);
+    // A follower's lie has no effect until it leads.
+    return isSettled(table) ? { kind: 'promote', node: byzantine.id } : wait;
+  },
+  findOutcome: outcomes.brokenByLeader,
 };
 
 const lyingBackup: Plan = {
   question: 'lyingBackup',
   isPossible: ({ mayLie }) => mayLie,
-  needs: [
-    workingLinks,
-    everyone,
-    correctExcept((voter, now) => voter === listFollowers(now).find(equivocates)),
-  ],
+  needs: [workingLinks, everyone, correctExcept((voter, now) => voter === findLyingBackup(now))],
   act: (table) => {
-    const backups = listFollowers(table);
     if (table.leader === undefined) return wait;
-    return backups.some(equivocates) ? submit(table, 0) : (stepFor('lie', backups.slice(-1)) ?? wait);
+    if (findLyingBackup(table)) return submit(table, 0);
+    return { kind: 'lie', nodes: listActors(listFollowers(table).slice(-1)), value: 0 };
   },
-  isDone: (table) => {
-    const byzantine = listFollowers(table).find(equivocates);
-    if (byzantine === undefined) return false;
-    // A value about which a primary lied does not count, even if that node is now a backup.
-    const lies = table.history.events.filter(({ kind }) => kind === 'equivocation');
-    const submittedMs = findLatestSubmission(table.history)?.seenMs ?? Number.NEGATIVE_INFINITY;
-    return (
-      lies.every(({ seenMs }) => seenMs < submittedMs) &&
-      hasCommittedSince(table, Math.max(byzantine.byzantineSinceMs, submittedMs))
-    );
-  },
+  findOutcome: outcomes.survivedBackup,
 };
 
 const lyingPrimary: Plan = {
@@ -179,15 +202,19 @@ const lyingPrimary: Plan = {
     workingLinks,
     everyone,
     (now) => (isLieUnderWay(now) ? watch : null),
-    correctExcept(isLyingLeader),
+    correctExcept((voter, now) =>
+      now.leader && equivocates(now.leader) ? voter === now.leader : voter === findLyingBackup(now),
+    ),
     anEarlierValue,
   ],
-  act: (table) => makeLeaderLie(table) ?? submit(table, 1),
-  isDone: (table) =>
-    hasPrimaryLied(table) &&
-    !table.isViolated &&
-    !table.hasPendingCommand &&
-    hasCommittedSince(table, Math.max(...table.voters.map((voter) => voter.byzantineSinceMs))),
+  act: (table) => {
+    const { leader } = table;
+    if (leader === undefined) return wait;
+    if (equivocates(leader)) return submit(table, 1);
+    const backup = findLyingBackup(table);
+    return { kind: 'lie', nodes: [leader.id], value: 1, ...(backup && { relieves: backup.id }) };
+  },
+  findOutcome: outcomes.survivedPrimary,
 };
 
 const collusion: Plan = {
@@ -196,16 +223,18 @@ const collusion: Plan = {
   needs: [
     workingLinks,
     everyone,
+    correctExcept((voter) => colludes(voter) || equivocates(voter)),
     neverByzantineExcept((voter, now) => listColluders(now).includes(voter)),
     oneView,
     anEarlierValue,
   ],
   act: (table) => {
-    if (table.leader === undefined) return wait;
-    const missing = listColluders(table).filter(({ strategies }) => strategies.join() !== 'colluding');
-    return stepFor('collude', missing) ?? submit(table, 2);
+    const missing = listColluders(table).filter((voter) => !colludes(voter));
+    if (missing.length === 0) return submit(table, 2);
+    const nodes = listActors(missing);
+    return table.leader ? { kind: 'collude', nodes, value: nodes.length < missing.length ? null : 2 } : wait;
   },
-  isDone: ({ isViolated, voters }) => isViolated && voters.some(colludes),
+  findOutcome: outcomes.brokenTogether,
 };
 
 /* Broadcasts and Paxos */
@@ -214,7 +243,7 @@ const broadcast: Plan = {
   question: 'broadcast',
   needs: [workingLinks, everyone, allCorrect],
   act: (table) => (findSpread(table)?.isUnderWay ? watch : submit(table, 0)),
-  isDone: (table) => findSpread(table)?.missing === 0,
+  findOutcome: outcomes.delivered,
 };
 
 /** The steps that crash a sender between its copies. */
@@ -227,22 +256,12 @@ const interruptSender: Pick<Plan, 'needs' | 'act'> = {
   },
 };
 
-const loseBroadcast: Plan = {
-  question: 'loseBroadcast',
-  ...interruptSender,
-  isDone: (table) => {
-    const spread = findSpread(table);
-    return spread !== null && isDown(spread.sender) && spread.missing > 0 && !spread.isUnderWay;
-  },
-};
+const loseBroadcast: Plan = { question: 'loseBroadcast', ...interruptSender, findOutcome: outcomes.lost };
 
 const relayBroadcast: Plan = {
   question: 'relayBroadcast',
   ...interruptSender,
-  isDone: (table) => {
-    const spread = findSpread(table);
-    return spread !== null && isDown(spread.sender) && spread.missing === 0 && spread.wasRelayed;
-  },
+  findOutcome: outcomes.relayed,
 };
 
 const lyingSender: Plan = {
@@ -251,10 +270,11 @@ const lyingSender: Plan = {
   needs: [workingLinks, everyone, neverByzantineExcept((voter, now) => voter === findLyingPerson(now))],
   act: (table) => {
     const byzantine = findLyingPerson(table);
-    if (byzantine === undefined) return stepFor('lie', listFollowers(table).slice(-1)) ?? wait;
-    return findSpread(table)?.isUnderWay ? watch : { kind: 'submit', value: 2, node: byzantine.id };
+    if (findSpread(table)?.isUnderWay) return watch;
+    if (byzantine !== undefined) return { kind: 'submit', value: 2, node: byzantine.id };
+    return { kind: 'lie', nodes: listActors(listFollowers(table).slice(-1)), value: 2 };
   },
-  isDone: lyingLeader.isDone,
+  findOutcome: outcomes.brokenBySender,
 };
 
 const gossip: Plan = { ...broadcast, question: 'gossip' };
@@ -263,23 +283,17 @@ const detour: Plan = {
   question: 'detour',
   needs: [workingLinks, aQuorum, allCorrect],
   act: (table) => {
-    if (!table.voters.some(isDown)) return stepFor('crash', listFollowers(table).slice(0, 1)) ?? wait;
+    if (!table.voters.some(isDown)) return crash(listFollowers(table).slice(0, 1)) ?? wait;
     return findSpread(table)?.isUnderWay ? watch : submit(table, 1);
   },
-  isDone: (table) => {
-    const spread = findSpread(table);
-    return (
-      spread?.missing === 0 &&
-      table.voters.some((voter) => isDown(voter) && !spread.deliveredBy.has(voter.id))
-    );
-  },
+  findOutcome: outcomes.bypassed,
 };
 
 const choose: Plan = {
   question: 'choose',
   needs: [workingLinks, aQuorum, allCorrect],
   act: (table) => (hasBallot(table) && table.hasValueInFlight ? watch : submit(table, 0)),
-  isDone: hasChosen,
+  findOutcome: outcomes.chosen,
 };
 
 const compete: Plan = {
@@ -290,10 +304,7 @@ const compete: Plan = {
     if (!hasBallot(table)) return { kind: 'race', nodes };
     return hasDecided(table) ? { kind: 'startOver' } : watch;
   },
-  isDone: (table) => {
-    const proposers = table.history.events.flatMap((event) => (event.kind === 'prepare' ? event.node : []));
-    return hasChosen(table) && new Set(proposers).size > 1;
-  },
+  findOutcome: outcomes.chosenAmongTwo,
 };
 
 /** The activity itself shows that this one is done. See `listDone`. */
@@ -303,7 +314,7 @@ export const playLab: Experiment = {
   isPossible: ({ mayChooseLab }) => mayChooseLab,
   needs: [],
   act: () => ({ kind: 'chooseLab' }),
-  isDone: () => false,
+  findOutcome: () => null,
 };
 
 /** Offers a way on to a table that has tried everything, if an absent person has taken its quorum along. */
@@ -313,25 +324,18 @@ const recover: Experiment = {
   isPossible: (table) => aQuorum(table)?.kind === 'return',
   needs: [],
   act: (table) => aQuorum(table) ?? wait,
-  isDone: () => false,
+  findOutcome: () => null,
 };
 
-const under = (protocol: string, ...plans: readonly Plan[]) => plans.map((plan) => ({ protocol, ...plan }));
+function under(protocol: string, ...plans: readonly Plan[]): readonly Experiment[] {
+  return plans.map((plan) => ({ ...plan, protocol, needs: [noViolation, ...plan.needs] }));
+}
 
 /** Every experiment, in the order in which they are suggested. */
 export const experiments: readonly Experiment[] = [
-  ...under(
-    'raft',
-    commit,
-    invite,
-    loseLeader,
-    comeBack,
-    loseQuorum,
-    regainQuorum,
-    partition,
-    heal,
-    lyingLeader,
-  ),
+  ...under('raft', commit),
+  invite,
+  ...under('raft', loseLeader, comeBack, loseQuorum, regainQuorum, partition, heal, lyingLeader),
   ...under('pbft', lyingBackup, lyingPrimary, collusion),
   playLab,
   ...under('best-effort', broadcast, loseBroadcast),
@@ -353,69 +357,22 @@ function aSpareVote(table: TableState): Step | null {
   return table.up.length > table.quorum || hasLostLeader(table) ? null : bringBack(table);
 }
 
-function claimsToLead({ id, observation }: Voter): boolean {
-  return observation !== null && isLeader(id, observation);
-}
-
-/** Returns whether a voter went down as the leader. */
-function hasLostLeader({ voters }: TableState): boolean {
-  return voters.some((voter) => isDown(voter) && claimsToLead(voter));
-}
-
-/** Returns whether every running voter follows the leader, and has committed its whole log. */
-function isSettled({ leader, up }: TableState): boolean {
-  return (
-    leader !== undefined &&
-    up.every(
-      ({ observation }) =>
-        observation.leader === leader.id && observation.commitIndex === leader.observation.lastIndex,
-    )
+/** Returns whether a former leader is down, or has returned and is catching up. */
+function awaitsOldLeader(table: TableState): boolean {
+  // A page that has opened since a voter went down does not know whether that voter led.
+  const isAway = table.voters.some(
+    (each) => isDown(each) && (each.observation === null || claimsToLead(each)),
   );
-}
-
-/** Returns whether a partition has a side with a quorum, and a node on another side still claims to lead. */
-function isLeaderInMinority({ up, linkFaults, quorum }: TableState): boolean {
-  const sides = findConnectedComponents(
-    up.map(({ id }) => id),
-    (from, to) => !isLinkCut(linkFaults, from, to),
-  );
-  const majority = sides.find(({ length }) => length >= quorum);
-  return majority !== undefined && up.some((voter) => claimsToLead(voter) && !majority.includes(voter.id));
-}
-
-function equivocates({ strategies }: Voter): boolean {
-  return strategies.join() === 'equivocating';
-}
-
-function colludes({ strategies }: Voter): boolean {
-  return strategies.includes('colluding');
+  return isAway || (outcomes.hasOldLeaderReturned(table) && isRecovering(table));
 }
 
 function findLyingPerson({ up }: TableState): Voter | undefined {
   return up.find((voter) => equivocates(voter) && !isSpare(voter));
 }
 
-function isLyingLeader(voter: Voter, { leader }: TableState): boolean {
-  return equivocates(voter) && (leader === undefined || voter === leader);
-}
-
-function makeLeaderLie({ leader }: TableState): Step | null {
-  if (leader === undefined) return wait;
-  return equivocates(leader) ? null : { kind: 'lie', nodes: [leader.id] };
-}
-
-function hasPrimaryLied({ history }: TableState): boolean {
-  return history.events.some(({ kind }) => kind === 'equivocation');
-}
-
 /** Returns whether the value of the only Byzantine node is still waiting, perhaps for the primary that replaces it. */
 function isLieUnderWay(table: TableState): boolean {
-  const byzantineVoters = table.voters.filter(({ strategies }) => strategies.length > 0);
-  return byzantineVoters.length === 1 && hasPrimaryLied(table) && table.hasPendingCommand;
-}
-
-function hasCommittedSince({ history }: TableState, sinceMs: number): boolean {
-  return [...history.committed.values()].some(({ seenMs }) => seenMs > sinceMs);
+  return listByzantine(table).length === 1 && hasPrimaryLied(table) && table.hasPendingCommand;
 }
 
 /** Returns the primary, and as many backups as it needs to give two correct replicas conflicting quorums. */
@@ -423,10 +380,13 @@ function listColluders(table: TableState): readonly Voter[] {
   const { leader, voters, quorum } = table;
   // Two quorums must overlap only in colluders, who also follow the protocol until they can block a quorum.
   const count = Math.max(2 * quorum - voters.length, voters.length - quorum + 1);
+  // That many backups force view changes until one of them is the primary.
+  if (voters.filter(colludes).length === count) return voters.filter(colludes);
   // With the earlier Byzantine nodes as colluders, the table need not start over.
   const rank = (voter: Voter): number => Number(colludes(voter)) + Number(voter.hasLied);
   const backups = listFollowers(table).toSorted((a, b) => rank(b) - rank(a));
-  return [...(leader ? [leader] : []), ...backups].slice(0, count);
+  const hasEnough = backups.filter(({ hasLied }) => hasLied).length >= count;
+  return [...(leader && !hasEnough ? [leader] : []), ...backups].slice(0, count);
 }
 
 /** The condition that the log has a value to lie with, because a primary cannot invent a request. */
@@ -438,36 +398,4 @@ function anEarlierValue(table: TableState): Step | null {
 function oneView({ leader, up, hasPendingCommand }: TableState): Step | null {
   const hasLeft = up.some(({ observation }) => observation.epoch > (leader?.observation.epoch ?? Infinity));
   return hasLeft && !hasPendingCommand ? { kind: 'startOver' } : null;
-}
-
-function hasDecided({ up }: TableState): boolean {
-  return up.some(({ observation }) => observation.commitIndex > 0);
-}
-
-/** Returns how far the latest broadcast has spread among the running voters other than its sender, or null if there is none. */
-function findSpread({ history, voters, up, hasValueInFlight, protocol }: TableState) {
-  const latest = [...history.broadcasts.values()].at(-1);
-  const sender = voters.find(({ id }) => id === latest?.origin);
-  if (latest === undefined || sender === undefined) return null;
-  const deliveries = up.filter((voter) => voter !== sender).map(({ id }) => latest.deliveredBy.get(id));
-  const missing = deliveries.filter((delivery) => delivery === undefined).length;
-  const reached = deliveries.length - missing;
-  const isSending =
-    sender.state === 'up' && sender.observation?.detail['incarnation'] === latest.originIncarnation;
-  const canBeRelayed = protocol !== 'best-effort' && reached > 0;
-  return {
-    sender,
-    deliveredBy: latest.deliveredBy,
-    missing,
-    wasRelayed: deliveries.some((delivery) => (delivery?.relayedBy ?? sender.id) !== sender.id),
-    isUnderWay: missing > 0 && (isSending || canBeRelayed || hasValueInFlight),
-  };
-}
-
-function hasBallot({ up }: TableState): boolean {
-  return up.some(({ observation }) => observation.epoch > 0);
-}
-
-function hasChosen({ history }: TableState): boolean {
-  return history.events.some(({ kind }) => kind === 'chosen');
 }

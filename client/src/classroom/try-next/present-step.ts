@@ -1,11 +1,11 @@
 import type { NodeId } from '@quorate/protocols/core';
-import { followsTable, getProtocolKind } from '../../cluster/cluster.js';
+import { followsTable, getProtocolKind, requireControl } from '../../cluster/cluster.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { type Action, controlRoom, controlRun } from '../../workbench/actions/action.js';
 import { actionText } from '../../workbench/actions/action.text.js';
-import { togglePause, toggleRoomCode } from '../../workbench/actions/page-actions.js';
+import { toggleRoomCode } from '../../workbench/actions/page-actions.js';
 import { adoptStrategy, followProtocol } from '../../workbench/byzantine/actions.js';
 import { hasSharedWork, switchProtocol } from '../../workbench/frame/ProtocolMenu.js';
 import { partitionNodes, restoreAllLinks } from '../../workbench/inspector/actions.js';
@@ -16,8 +16,9 @@ import { getCurrentGroup, getPresets } from '../../workbench/stores/room.js';
 import { openLabs } from '../groups/actions.js';
 import { lastOpenedSpare, openSpareInTab, reopenHolder } from '../spares/actions.js';
 import type { Suggestion } from './choose-suggestion.js';
-import { identify } from './experiments.js';
-import { isWaiting, lacksQuorum, type NodeStepKind, type Step } from './steps.js';
+import { type Experiment, identify } from './experiments.js';
+import type { LeaderStep, LieStep, Repair, Step } from './steps.js';
+import { lacksQuorum } from './table-facts.js';
 import { isDown, isSpare, type TableState, type Voter } from './table-state.js';
 import { tryNextText } from './text.js';
 
@@ -32,6 +33,8 @@ export type Presentation = {
   readonly confirmation?: string;
   /** True if the page performs the action without a press. */
   readonly isAutomatic?: boolean;
+  /** True if the table is busy with something of its own, so that the card asks for nothing. */
+  readonly isQuiet?: boolean;
 };
 
 type StepPresentation = Omit<Presentation, 'question'> & Partial<Pick<Presentation, 'question'>>;
@@ -39,22 +42,19 @@ type StepPresentation = Omit<Presentation, 'question'> & Partial<Pick<Presentati
 /** Returns the words and the button with which this page shows a suggestion. */
 export function presentSuggestion(stores: Stores, table: TableState, suggestion: Suggestion): Presentation {
   const text = tryNextText.value;
-  const { instruction, ...rest } = presentStep(stores, table, suggestion);
-  if (suggestion.isPreparation && !isWaiting(suggestion.step))
-    return { instruction: text.first(instruction), question: text.preparation, ...rest };
   const { question } = suggestion.experiment;
   const value = [...table.history.committed.values()].at(-1)?.text;
   return {
-    instruction,
     question:
       question === 'loseLeader' && value !== undefined
         ? text.keepsValue(quoteUserText(value))
         : text.questions[question],
-    ...rest,
+    ...presentStep(stores, table, suggestion),
   };
 }
 
-function presentStep(stores: Stores, table: TableState, { step, experiment }: Suggestion): StepPresentation {
+function presentStep(stores: Stores, table: TableState, suggestion: Suggestion): StepPresentation {
+  const { step, experiment } = suggestion;
   const { cluster, room, roster } = stores;
   const { steps, buttons } = tryNextText.value;
   const name = (node: NodeId): string => markUpNodeName(roster.nameOf(node));
@@ -71,8 +71,10 @@ function presentStep(stores: Stores, table: TableState, { step, experiment }: Su
       if (table.leader === undefined) return { instruction: steps.takeOver(name(moving.id)) };
       return { instruction: steps.moving(name(moving.id)), question: steps.afterMoving };
     }
-    case 'resume':
-      return { instruction: steps.resume, action: togglePause };
+    case 'paused':
+      return { ...tryNextText.value.paused, isQuiet: true };
+    case 'setUp':
+      return presentSetUp(stores, table, experiment, step.repairs);
     case 'heal':
       return { instruction: steps.heal, action: relabel(restoreAllLinks, buttons.heal) };
     case 'invite':
@@ -99,47 +101,74 @@ function presentStep(stores: Stores, table: TableState, { step, experiment }: Su
         action: relabel(partitionNodes(step.nodes), buttons.partition),
       };
     case 'crash':
+      return presentNodeStep(stores, 'crash', step.nodes, '', (own) =>
+        controlRun((control) => Promise.all(own.map((node) => control.crash(node)))),
+      );
     case 'restart':
+      return {
+        instruction:
+          step.nodes.join() === roster.self?.id ? steps.restart.own : steps.restart.any(step.nodes.map(name)),
+        action: { label: () => buttons.restart, perform: () => repair(stores, table, step) },
+      };
     case 'lie':
     case 'collude':
-    case 'stopLying':
-      return presentNodeStep(stores, step.kind, step.nodes);
+      return presentLie(stores, table, step);
+    case 'promote':
     case 'openTab':
-      return {
-        instruction: steps.openTab(name(step.node)),
-        question: steps.afterOpening(name(step.node)),
-        action: relabel(openSpareInTab(roster.tab(step.node)), buttons.openTab),
-      };
-    case 'takeOver': {
-      const instruction = steps.takeOver(name(step.node));
-      const perform = controlRun((control, run) => control.transferLeadership(step.node, run));
-      return step.node === roster.self?.id
-        ? { instruction, action: { label: () => buttons.takeOver, perform }, isAutomatic: true }
-        : { instruction };
-    }
+    case 'takeOver':
     case 'closeTab':
-      if (step.node === roster.self?.id) return { instruction: steps.closeTab.own };
-      return {
-        instruction: steps.closeTab[roster.tab(step.node)?.holder ? 'spare' : 'other'](name(step.node)),
-      };
+      return presentLeaderStep(stores, step);
     case 'return':
-      return presentReturn(stores, table, step);
+      return presentReturn(stores, table, suggestion, step);
   }
 }
 
+/** Presents a step that chooses the leader, or closes its tab. */
+function presentLeaderStep({ roster }: Stores, step: LeaderStep): StepPresentation {
+  const { steps, buttons } = tryNextText.value;
+  const name = markUpNodeName(roster.nameOf(step.node));
+  const isOwn = step.node === roster.self?.id;
+  const perform = controlRun((control, run) => control.transferLeadership(step.node, run));
+  switch (step.kind) {
+    case 'promote':
+      return { instruction: steps.promote(name), action: { label: () => buttons.promote, perform } };
+    case 'openTab':
+      return {
+        instruction: steps.openTab(name),
+        question: steps.afterOpening(name),
+        action: relabel(openSpareInTab(roster.tab(step.node)), buttons.openTab),
+      };
+    case 'takeOver':
+      return {
+        instruction: steps.takeOver(name),
+        ...(isOwn && { action: { label: () => buttons.takeOver, perform }, isAutomatic: true }),
+      };
+    case 'closeTab':
+      if (isOwn) return { instruction: steps.closeTab.own };
+      return { instruction: steps.closeTab[roster.tab(step.node)?.holder ? 'spare' : 'other'](name) };
+  }
+}
+
+/** Returns a preset value, if possible the one with this index. */
+function chooseValue({ room }: Stores, { history }: TableState, index: number): string {
+  const { values } = getPresets(room);
+  const logged = [...history.committed.values()].map(({ text }) => text);
+  // Equal entries look like one entry that was stored twice, so this prefers the least recently used value.
+  const [value = ''] = values
+    .map((_, i) => values[(index + i) % values.length] ?? '')
+    .sort((a, b) => logged.lastIndexOf(a) - logged.lastIndexOf(b));
+  return value;
+}
+
 function presentSubmit(
-  { cluster, commands, room, roster }: Stores,
+  stores: Stores,
   table: TableState,
   step: Extract<Step, { kind: 'submit' }>,
 ): StepPresentation {
+  const { cluster, commands, roster } = stores;
   const { steps } = tryNextText.value;
-  const { values } = getPresets(room);
   const kind = getProtocolKind(cluster);
-  const logged = [...table.history.committed.values()].map(({ text }) => text);
-  // Equal entries look like one entry that was stored twice, so this prefers the least recently used value.
-  const [value = ''] = values
-    .map((_, i) => values[(step.value + i) % values.length] ?? '')
-    .sort((a, b) => logged.lastIndexOf(a) - logged.lastIndexOf(b));
+  const value = chooseValue(stores, table, step.value);
   const isOthers = step.node !== undefined && step.node !== roster.self?.id;
   const instruction = steps.submit[kind](quoteUserText(value));
   const canSend = commands.sendDisabledReason() === null;
@@ -169,15 +198,19 @@ function findMovingSpare({ aloneOn, voters, leader }: TableState): Voter | undef
 function presentReturn(
   { cluster, roster }: Stores,
   table: TableState,
+  { experiment, isSpoiled }: Suggestion,
   step: Extract<Step, { kind: 'return' }>,
 ): StepPresentation {
   const { steps, buttons } = tryNextText.value;
   const name = (node: NodeId): string => markUpNodeName(roster.nameOf(node));
   const person = { id: step.node, name: roster.nameOf(step.node) };
-  const words = {
-    instruction: steps.return(name(step.node)),
-    ...(step.spares.length > 0 && { question: steps.lostSpares(step.spares.map(name)) }),
-  };
+  const instruction = steps.return(name(step.node));
+  const words =
+    step.spares.length > 0
+      ? { instruction, question: steps.lostSpares(step.spares.map(name)) }
+      : isSpoiled
+        ? offerQuietly(experiment, tryNextText.value.needsPerson(name(step.node)))
+        : { instruction };
   if (roster.self?.holder === step.node)
     return {
       ...words,
@@ -193,32 +226,73 @@ function presentReturn(
   };
 }
 
-const nodeActions: { readonly [Kind in NodeStepKind]: (node: NodeId) => Action['perform'] } = {
-  crash: (node) => controlRun((control) => control.crash(node)),
-  restart: (node) => controlRun((control) => control.restart(node)),
-  lie: (node) => adoptStrategy(node, 'equivocating').perform,
-  collude: (node) => adoptStrategy(node, 'colluding').perform,
-  stopLying: (node) => followProtocol(node).perform,
-};
+/** Returns words that name the next experiment without asking for it. */
+function offerQuietly({ question }: Experiment, note: string): StepPresentation {
+  const text = tryNextText.value;
+  return { instruction: text.questions[question], question: note, isQuiet: true };
+}
 
-/** People act on their own nodes, so that everyone at the table has a part. Any member acts for a spare. */
+function presentSetUp(
+  stores: Stores,
+  table: TableState,
+  experiment: Experiment,
+  repairs: readonly Repair[],
+): StepPresentation {
+  const text = tryNextText.value;
+  const kinds = repairs.map(({ kind }) => kind);
+  const [only] = kinds;
+  const perform = async (): Promise<void> => {
+    for (const each of repairs) await repair(stores, table, each);
+  };
+  return {
+    ...offerQuietly(experiment, text.setUp[only && kinds.length === 1 ? only : 'several']),
+    action: { label: () => text.buttons.setUp, perform },
+    ...(kinds.includes('startOver') && hasSharedWork(stores) && { confirmation: text.buttons.erase }),
+  };
+}
+
+async function repair(stores: Stores, { protocol }: TableState, step: Repair): Promise<unknown> {
+  switch (step.kind) {
+    case 'heal':
+      return restoreAllLinks.perform(stores, null);
+    case 'startOver':
+      return switchProtocol(protocol).perform(stores, null);
+    case 'restart':
+      return Promise.all(step.nodes.map((node) => requireControl(stores.cluster).restart(node)));
+    case 'stopLying':
+      return Promise.all(step.nodes.map((node) => followProtocol(node).perform(stores, null)));
+  }
+}
+
+function presentLie(stores: Stores, table: TableState, step: LieStep): StepPresentation {
+  const { kind, nodes, relieves } = step;
+  const value = chooseValue(stores, table, step.value ?? 0);
+  return presentNodeStep(stores, kind, nodes, quoteUserText(value), (own) => async () => {
+    if (relieves !== undefined) await followProtocol(relieves).perform(stores, null);
+    for (const node of own)
+      await adoptStrategy(node, kind === 'lie' ? 'equivocating' : 'colluding').perform(stores, null);
+    const isComplete = own.length === nodes.length && step.value !== null;
+    if (isComplete && stores.commands.sendDisabledReason() === null) stores.commands.sendMessage(value);
+  });
+}
+
+/** People break their own nodes, so that everyone at the table has a part. Any member acts for a spare. */
 function presentNodeStep(
   { room, roster }: Stores,
-  kind: NodeStepKind,
+  kind: 'crash' | LieStep['kind'],
   nodes: readonly NodeId[],
+  value: string,
+  actFor: (own: readonly NodeId[]) => Action['perform'],
 ): StepPresentation {
   const { steps, buttons } = tryNextText.value;
   const names = nodes.map((node) => markUpNodeName(roster.nameOf(node)));
   const isMember = getCurrentGroup(room)?.own === true;
   const own = nodes.filter((node) => node === roster.self?.id || (isMember && roster.tab(node)?.holder));
   const areSpares = nodes.some((node) => roster.tab(node)?.holder);
-  if (own.length === 0) return { instruction: steps[kind][areSpares ? 'spares' : 'others'](names) };
-  const perform: Action['perform'] = async (stores) => {
-    for (const node of own) await nodeActions[kind](node)(stores, null);
-  };
+  if (own.length === 0) return { instruction: steps[kind][areSpares ? 'spares' : 'others'](names, value) };
   return {
-    instruction: areSpares ? steps[kind].spares(names) : steps[kind].own,
-    action: { label: () => buttons[kind], perform },
+    instruction: areSpares ? steps[kind].spares(names, value) : steps[kind].own(value),
+    action: { label: () => buttons[kind], perform: actFor(own) },
   };
 }
 

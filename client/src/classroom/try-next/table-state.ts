@@ -41,6 +41,7 @@ export type RunningVoter = Voter & { readonly observation: Observation };
  * for `history`. A page may have missed events, so those only decide that an experiment is done, which is then shared.
  */
 export type TableState = {
+  readonly run: string | null;
   readonly protocol: string;
   /** Sorted by id. */
   readonly voters: readonly Voter[];
@@ -54,6 +55,8 @@ export type TableState = {
   /** True while a value is in flight, the leader has an uncommitted entry, or this page's command has no result. */
   readonly hasPendingCommand: boolean;
   readonly hasValueInFlight: boolean;
+  /** This page's latest command, while it has no result. */
+  readonly waitingValue: string | null;
   /** The device of a visitor who is alone, or null if the table has several people. */
   readonly aloneOn: 'phone' | 'laptop' | null;
   readonly mayLie: boolean;
@@ -99,7 +102,9 @@ export function readTableState(stores: Stores): TableState | null {
     ({ to, info }) => info.entries > 0 && up.some(({ id }) => id === to),
   );
   const safety = viewStore.safety.value;
+  const waitingValue = findWaitingCommand(stores);
   return {
+    run,
     protocol,
     voters,
     up,
@@ -113,9 +118,10 @@ export function readTableState(stores: Stores): TableState | null {
     isChangingVoters: status.incoming.length + status.learners.length > 0,
     hasPendingCommand:
       hasValueInFlight ||
-      findWaitingCommand(stores) !== null ||
+      waitingValue !== null ||
       (leader !== undefined && hasUncommitted(leader.observation)),
     hasValueInFlight,
+    waitingValue,
     aloneOn: group.members.length > 1 ? null : isMobileDevice() ? 'phone' : 'laptop',
     mayLie: getRoomInfo(room)?.studentPermissions !== 'nothing',
     mayChooseLab: isStudyGroup(room),

@@ -3,6 +3,8 @@ import type { tryNextText } from './text.js';
 
 const list = (names: readonly string[]): string => names.join(', ');
 const asObject = (value: string): string => josa(`“${value}”`, '을/를');
+const asSubject = (value: string): string => josa(`“${value}”`, '이/가');
+const asTopic = (value: string): string => josa(`“${value}”`, '은/는');
 
 export const tryNext: typeof tryNextText.value = {
   title: '다음 실험',
@@ -13,8 +15,15 @@ export const tryNext: typeof tryNextText.value = {
   hide: '실험 제안 숨기기',
   show: '실험 제안 보기',
   allDone: { instruction: '제안할 실험은 여기까지입니다.', question: '또 무엇을 고장 낼 수 있을까요?' },
-  first: (instruction) => `먼저 ${instruction}`,
-  preparation: '다음 실험을 위한 준비입니다.',
+  paused: { instruction: '천천히 살펴보세요.', question: '노드나 메시지를 누르면 내용이 보입니다.' },
+  setUp: {
+    heal: '준비를 누르면 네트워크를 복구합니다.',
+    restart: '준비를 누르면 노드를 재시작합니다.',
+    stopLying: '준비를 누르면 비잔틴 동작을 멈춥니다.',
+    startOver: '준비를 누르면 새로 시작합니다.',
+    several: '준비를 누르면 장애를 없앱니다.',
+  },
+  needsPerson: (name) => `이 실험에는 ${name} 님이 필요합니다.`,
   questions: {
     commit: '몇 개의 노드가 저장해야 커밋될까요?',
     invite: '지금은 예비 노드가 친구 자리를 채우고 있습니다.',
@@ -39,33 +48,33 @@ export const tryNext: typeof tryNextText.value = {
     compete: '두 제안 중 어느 쪽이 선택될까요?',
     recover: '정족수가 없으면 커밋할 수 없습니다.',
   },
-  keepsValue: (value) => `다른 노드에 ${josa(`“${value}”`, '이/가')} 남아 있을까요?`,
+  keepsValue: (value) => `다른 노드에 ${asSubject(value)} 남아 있을까요?`,
   answers: {
-    loseLeader: '남은 노드가 새 리더를 뽑았습니다.',
-    comeBack: '다시 선출돼야 리더가 됩니다.',
-    loseQuorum: '과반수 없이는 커밋하지 못합니다.',
-    regainQuorum: '과반수가 모이면 다시 커밋합니다.',
-    partition: '임기가 다르면 리더가 둘일 수 있습니다.',
-    heal: '이전 임기의 리더가 물러납니다.',
-    lyingLeader: 'Raft는 거짓말을 못 견딥니다.',
-    lyingBackup: '하나가 거짓말해도 커밋됩니다.',
-    lyingPrimary: 'PBFT가 거짓말을 견뎠습니다.',
-    collusion: '공모하면 PBFT도 깨질 수 있습니다.',
-    broadcast: '송신자가 모두에게 직접 보냅니다.',
-    loseBroadcast: '값을 못 받은 노드가 있습니다.',
-    relayBroadcast: '다른 노드가 값을 중계했습니다.',
-    lyingSender: '노드마다 값이 다를 수 있습니다.',
-    gossip: '가십은 노드에서 노드로 퍼집니다.',
-    detour: '다운된 노드를 우회했습니다.',
-    choose: 'Prepare와 Accept, 두 단계입니다.',
-    compete: '어느 쪽이든 하나만 선택됩니다.',
+    commit: (value, quorum, voters) => `“${value}” 커밋에 과반수(${quorum}/${voters})가 필요했습니다.`,
+    loseLeader: (value) =>
+      value ? `${asTopic(value)} 그대로 남아 있습니다.` : '남은 노드가 새 리더를 뽑았습니다.',
+    comeBack: () => '다시 선출돼야 리더가 됩니다.',
+    loseQuorum: (value) =>
+      value ? `과반수가 없어 ${asTopic(value)} 기다립니다.` : '과반수 없이는 커밋하지 못합니다.',
+    regainQuorum: (value) =>
+      value ? `기다리던 ${asSubject(value)} 커밋됐습니다.` : '과반수가 모이면 다시 커밋합니다.',
+    partition: () => '임기가 다르면 리더가 둘일 수 있습니다.',
+    heal: () => '이전 임기의 리더가 물러납니다.',
+    lyingLeader: () => 'Raft는 거짓말을 못 견딥니다.',
+    lyingBackup: (value) => `거짓말에도 ${asSubject(value)} 커밋됐습니다.`,
+    lyingPrimary: (value) => `프라이머리가 속여도 ${asTopic(value)} 커밋됐습니다.`,
+    collusion: () => '여럿이 거짓말하면 PBFT도 깨집니다.',
+    broadcast: (value) => `송신자가 ${asObject(value)} 직접 보냈습니다.`,
+    loseBroadcast: (value) => `${asObject(value)} 못 받은 노드가 있습니다.`,
+    relayBroadcast: (value) => `다른 노드가 ${asObject(value)} 중계했습니다.`,
+    lyingSender: () => '노드마다 다른 값을 받았습니다.',
+    gossip: (value) => `${asSubject(value)} 노드에서 노드로 퍼졌습니다.`,
+    detour: (value) => `${asSubject(value)} 다운된 노드를 우회했습니다.`,
+    choose: (value) => `${asTopic(value)} 두 단계를 거쳤습니다.`,
+    compete: (value) => `“${value}” 하나만 선택됐습니다.`,
   },
-  majority: (quorum, voters) => `과반수(${voters}개 중 ${quorum}개)가 저장해야 합니다.`,
-  keptValue: (value) => `${josa(`“${value}”`, '은/는')} 그대로 남아 있습니다.`,
-  committedValue: (value) => `기다리던 ${josa(`“${value}”`, '이/가')} 커밋됐습니다.`,
   steps: {
     wait: '노드를 준비하는 중…',
-    resume: '클러스터를 재개하세요.',
     heal: '네트워크를 복구하세요.',
     invite: '친구를 초대하세요.',
     chooseLab: '실습을 해 보세요.',
@@ -86,6 +95,7 @@ export const tryNext: typeof tryNextText.value = {
     moving: (name) => `${name} 노드가 별도 탭으로 옮겨 가고 있습니다…`,
     afterMoving: '디스크를 읽어 재시작한 뒤 리더가 됩니다.',
     takeOver: (name) => `${name} 노드가 리더 역할을 넘겨받는 중…`,
+    promote: (name) => `${name} 노드에 리더를 넘기세요.`,
     closeTab: {
       own: '내 노드가 리더입니다. 이 탭을 닫으세요.',
       spare: (name) => `리더인 ${name} 노드의 탭을 닫으세요.`,
@@ -95,29 +105,23 @@ export const tryNext: typeof tryNextText.value = {
     reopen: (name) => `${name} 탭을 다시 여세요.`,
     lostSpares: (spares) => `${list(spares)} 노드도 함께 다운됐습니다.`,
     crash: {
-      own: '내 노드를 다운시키세요.',
+      own: () => '내 노드를 다운시키세요.',
       spares: (names) => `${list(names)} 노드를 다운시키세요.`,
       others: (names) => `${list(names)} 님이 노드를 다운시킬 차례입니다.`,
     },
     restart: {
       own: '내 노드를 재시작하세요.',
-      spares: (names) => `${list(names)} 노드를 재시작하세요.`,
-      others: (names) => `${list(names)} 님이 재시작할 차례입니다.`,
+      any: (names) => `${list(names)} 노드를 재시작하세요.`,
     },
     lie: {
-      own: '내 노드가 거짓말하게 하세요.',
-      spares: (names) => `${list(names)} 노드가 거짓말하게 하세요.`,
+      own: (value) => `“${value}”에 대해 거짓말하세요.`,
+      spares: (names, value) => `${list(names)} 노드가 “${value}”에 대해 거짓말하게 하세요.`,
       others: (names) => `${list(names)} 님이 거짓말할 차례입니다.`,
     },
     collude: {
-      own: '내 노드가 공모하게 하세요.',
+      own: () => '내 노드가 공모하게 하세요.',
       spares: (names) => `${list(names)} 노드가 공모하게 하세요.`,
       others: (names) => `${list(names)} 님이 공모할 차례입니다.`,
-    },
-    stopLying: {
-      own: '내 노드의 거짓말을 멈추세요.',
-      spares: (names) => `${list(names)} 노드의 거짓말을 멈추세요.`,
-      others: (names) => `${list(names)} 님이 거짓말을 멈춰야 합니다.`,
     },
   },
   buttons: {
@@ -134,6 +138,7 @@ export const tryNext: typeof tryNextText.value = {
     restart: '재시작',
     lie: '거짓말',
     collude: '공모',
-    stopLying: '멈추기',
+    promote: '넘기기',
+    setUp: '준비',
   },
 };

@@ -2,6 +2,9 @@ import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/lists.en.js';
 
 type Names = readonly string[];
+type Answers = {
+  readonly [question: string]: (value: string, quorum: number, voters: number) => string;
+};
 
 /** Text for the suggestions. On a phone, an instruction and its question share three short lines. */
 export const tryNextText = defineText('tryNext', {
@@ -13,10 +16,16 @@ export const tryNextText = defineText('tryNext', {
   hide: 'Hide suggestions',
   show: 'Show suggestions',
   allDone: { instruction: 'That was the last suggestion.', question: 'What else can you break?' },
-  /** Marks a preparation. A marked-up name keeps its capital. */
-  first: (instruction: string) => `First, ${instruction.charAt(0).toLowerCase()}${instruction.slice(1)}`,
-  /** Replaces the question during a preparation. */
-  preparation: 'The next experiment needs that.',
+  paused: { instruction: 'Take your time.', question: 'Select a node or a message to look inside.' },
+  /** Says what the button of a quiet card does. */
+  setUp: {
+    heal: 'Set up heals the network.',
+    restart: 'Set up restarts crashed nodes.',
+    stopLying: 'Set up ends the Byzantine faults.',
+    startOver: 'Set up starts a new run.',
+    several: 'Set up clears the faults.',
+  },
+  needsPerson: (name: string) => `That experiment needs ${name}.`,
   questions: {
     commit: 'How many nodes must store a value?',
     invite: 'The other nodes are spares until they come.',
@@ -27,14 +36,14 @@ export const tryNextText = defineText('tryNext', {
     partition: 'Can there be two leaders at once?',
     heal: 'Which leader will step down?',
     lyingLeader: 'Does Raft survive a lying leader?',
-    lyingBackup: 'Can one liar break PBFT?',
+    lyingBackup: 'Can a lying backup break PBFT?',
     lyingPrimary: 'Can a lying primary break PBFT?',
-    collusion: 'Can liars break PBFT together?',
+    collusion: 'Can colluding nodes break PBFT?',
     lab: 'Can you predict each outcome?',
     broadcast: 'Who passes it to each node?',
     loseBroadcast: 'What if the sender crashes halfway?',
     relayBroadcast: 'Will all get it if the sender crashes?',
-    lyingSender: 'Do all get the same value from a liar?',
+    lyingSender: 'What if the sender lies?',
     gossip: 'Which way does gossip travel?',
     detour: 'Can gossip get around a crashed node?',
     choose: 'How many phases does Paxos need?',
@@ -43,33 +52,35 @@ export const tryNextText = defineText('tryNext', {
   },
   /** Replaces the question about a lost leader once a value is committed. */
   keepsValue: (value: string) => `Will the others still have “${value}”?`,
-  /** Each is shown without its question, and must be true however the experiment came to be done. */
+  /**
+   * Each is shown without its question, and must be true however the experiment came to be done. `value` is empty if
+   * the outcome is about no value.
+   */
   answers: {
-    loseLeader: 'The others elected a new leader.',
-    comeBack: 'Old leaders lead only if re-elected.',
-    loseQuorum: 'No majority, so nothing commits.',
-    regainQuorum: 'With a majority, commits resume.',
-    partition: 'Two can lead, in different terms.',
-    heal: 'The older term’s leader steps down.',
-    lyingLeader: 'One lying leader can break Raft.',
-    lyingBackup: 'PBFT committed despite the liar.',
-    lyingPrimary: 'PBFT survived a lying primary.',
-    collusion: 'Together, liars can break PBFT.',
-    broadcast: 'The sender sends every copy.',
-    loseBroadcast: 'Not every node got the value.',
-    relayBroadcast: 'The others relayed the value.',
-    lyingSender: 'A liar can send different values.',
-    gossip: 'Gossip spreads from peer to peer.',
-    detour: 'Gossip got around the crash.',
-    choose: 'Two phases: prepare and accept.',
-    compete: 'Either can win, but never both.',
-  },
-  majority: (quorum: number, voters: number) => `A majority must store it: ${quorum} of ${voters}.`,
-  keptValue: (value: string) => `The others still have “${value}”.`,
-  committedValue: (value: string) => `“${value}” waited, and is committed.`,
+    commit: (value, quorum, voters) => `“${value}” needed a majority: ${quorum} of ${voters}.`,
+    loseLeader: (value) => (value ? `The others still have “${value}”.` : 'The others elected a new leader.'),
+    comeBack: () => 'Old leaders lead only if re-elected.',
+    loseQuorum: (value) =>
+      value ? `No majority, so “${value}” must wait.` : 'No majority, so nothing commits.',
+    regainQuorum: (value) =>
+      value ? `“${value}” waited, and is committed.` : 'With a majority, commits resume.',
+    partition: () => 'Two can lead, in different terms.',
+    heal: () => 'The older term’s leader steps down.',
+    lyingLeader: () => 'One lying leader can break Raft.',
+    lyingBackup: (value) => `“${value}” committed despite the lie.`,
+    lyingPrimary: (value) => `“${value}” survived a lying primary.`,
+    collusion: () => 'Too many lying nodes break PBFT.',
+    broadcast: (value) => `The sender sent each copy of “${value}”.`,
+    loseBroadcast: (value) => `Not every node got “${value}”.`,
+    relayBroadcast: (value) => `The others relayed “${value}”.`,
+    lyingSender: () => 'Nodes delivered different values.',
+    gossip: (value) => `“${value}” spread from peer to peer.`,
+    detour: (value) => `“${value}” got around the crash.`,
+    choose: (value) => `“${value}” took two phases.`,
+    compete: (value) => `Only one can win: “${value}”.`,
+  } as Answers,
   steps: {
     wait: 'The nodes are getting ready…',
-    resume: 'Resume the cluster.',
     heal: 'Heal the network.',
     invite: 'Invite your friends.',
     chooseLab: 'Play a lab.',
@@ -89,6 +100,7 @@ export const tryNextText = defineText('tryNext', {
     moving: (name: string) => `${name} is moving to its own tab…`,
     afterMoving: 'It restarts from its disk, and is then made the leader.',
     takeOver: (name: string) => `${name} is taking over as the leader…`,
+    promote: (name: string) => `Make ${name} the leader.`,
     closeTab: {
       own: 'You lead, so close this tab.',
       spare: (name: string) => `${name} leads, so close ${name}’s tab.`,
@@ -98,29 +110,23 @@ export const tryNextText = defineText('tryNext', {
     reopen: (name: string) => `Reopen ${name}’s tab.`,
     lostSpares: (spares: Names) => `${summarizeNames(spares)} went down with it.`,
     crash: {
-      own: 'Crash your node.',
+      own: (): string => 'Crash your node.',
       spares: (names: Names) => `Crash ${summarizeNames(names)}.`,
       others: (names: Names) => `Ask ${summarizeNames(names)} to press Crash.`,
     },
     restart: {
       own: 'Restart your node.',
-      spares: (names: Names) => `Restart ${summarizeNames(names)}.`,
-      others: (names: Names) => `Ask ${summarizeNames(names)} to press Restart.`,
+      any: (names: Names) => `Restart ${summarizeNames(names)}.`,
     },
     lie: {
-      own: 'Make your node lie.',
-      spares: (names: Names) => `Make ${summarizeNames(names)} lie.`,
+      own: (value: string) => `Make your node lie about “${value}”.`,
+      spares: (names: Names, value: string) => `Make ${summarizeNames(names)} lie about “${value}”.`,
       others: (names: Names) => `Ask ${summarizeNames(names)} to press Lie.`,
     },
     collude: {
-      own: 'Make your node collude.',
+      own: (): string => 'Make your node collude.',
       spares: (names: Names) => `Make ${summarizeNames(names)} collude.`,
       others: (names: Names) => `Ask ${summarizeNames(names)} to press Collude.`,
-    },
-    stopLying: {
-      own: 'Follow the protocol again.',
-      spares: (names: Names) => `Make ${summarizeNames(names)} stop lying.`,
-      others: (names: Names) => `Ask ${summarizeNames(names)} to stop lying.`,
     },
   },
   buttons: {
@@ -137,6 +143,7 @@ export const tryNextText = defineText('tryNext', {
     restart: 'Restart',
     lie: 'Lie',
     collude: 'Collude',
-    stopLying: 'Stop lying',
+    promote: 'Transfer',
+    setUp: 'Set up',
   },
 });

@@ -10,7 +10,7 @@ beforeEach(() => stubBrowser());
 
 const timeout = 300_000;
 
-test('four friends get from the first command to two colluding replicas, and each lie is the other value', {
+test('four friends who only follow the cards break Raft and PBFT in 16 actions, and each lie is the other value', {
   timeout,
 }, async () => {
   const table = await new SuggestedTable(4, 1).start();
@@ -25,37 +25,38 @@ test('four friends get from the first command to two colluding replicas, and eac
   await table.followUntilDone('pbft/collusion');
   expect(listProposals(3)).toEqual(['soup', 'tea']);
   expect(table.answers).toEqual([
-    'A majority must store it: 3 of 4.',
+    '“pizza” needed a majority: 3 of 4.',
     'The others still have “pizza”.',
     'Old leaders lead only if re-elected.',
-    'No majority, so nothing commits.',
+    'No majority, so “tea” must wait.',
     '“tea” waited, and is committed.',
     'Two can lead, in different terms.',
     'The older term’s leader steps down.',
     'One lying leader can break Raft.',
-    'PBFT committed despite the liar.',
-    'PBFT survived a lying primary.',
+    '“pizza” committed despite the lie.',
+    '“tea” survived a lying primary.',
   ]);
   expect(table.taken).toEqual([
     'raft/commit submit',
     'raft/loseLeader closeTab',
     'raft/comeBack return',
     'raft/loseQuorum crash',
+    'raft/loseQuorum crash',
     'raft/loseQuorum submit',
     'raft/regainQuorum restart',
     'raft/partition partition',
     'raft/heal heal',
     'raft/lyingLeader lie',
-    'raft/lyingLeader submit',
     'pbft/lyingBackup switch',
     'pbft/lyingBackup lie',
-    'pbft/lyingBackup submit',
-    'pbft/lyingPrimary stopLying',
     'pbft/lyingPrimary lie',
-    'pbft/lyingPrimary submit',
     'pbft/collusion collude',
-    'pbft/collusion submit',
+    'pbft/collusion collude',
   ]);
+  expect(table.actionCount).toBe(16);
+  expect(table.listFinished()).toEqual(
+    expect.arrayContaining(['raft/loseLeader', 'raft/loseQuorum', 'raft/lyingLeader', 'pbft/lyingBackup']),
+  );
 });
 
 test.each(isFull ? [1, 2, 3, 4, 5, 6] : [1])(
@@ -108,34 +109,9 @@ test('a table whose primary has lied first can still do the experiment with a ly
   await table.awaitSuggestion();
   expect(table.listFinished()).toContain('pbft/lyingPrimary');
   expect(table.listFinished()).not.toContain('pbft/lyingBackup');
+  await table.finish('pbft/collusion');
   await table.followUntilDone('pbft/lyingBackup');
-  expect(table.taken.filter((step) => step.endsWith('submit'))).toHaveLength(1);
-});
-
-test('the leader is to close a tab only once a quorum would survive that', async () => {
-  const table = await new SuggestedTable(4, 1).start();
-  await table.followUntilDone('raft/commit');
-  const leader = table.anyone.tab.quorate.status().leader;
-  const follower = table.phones.find(({ tab }) => tab.id !== leader) ?? expect.fail('no follower');
-  await table.room.waitFor(follower.tab.quorate.crash());
-  expect(await table.awaitSuggestion()).toMatchObject({
-    step: { kind: 'restart', nodes: [follower.tab.id] },
-  });
-  expect(table.read(follower)?.instruction).toBe('First, restart your node.');
-  await table.follow();
-  expect((await table.awaitSuggestion())?.step.kind).toBe('closeTab');
-});
-
-test('a lone visitor whose node has crashed is asked to restart it, without the experiment’s question', async () => {
-  const table = await new SuggestedTable(1, 1).start();
-  await table.awaitSuggestion();
-  await table.room.waitFor(table.anyone.tab.quorate.crash());
-  expect(table.read(table.anyone)?.instruction).not.toContain('friend');
-  await table.awaitSuggestion();
-  expect(table.read(table.anyone)).toMatchObject({
-    instruction: 'First, restart your node.',
-    question: 'The next experiment needs that.',
-  });
+  expect(table.taken).toEqual(['pbft/lyingBackup setUp', 'pbft/lyingBackup lie']);
 });
 
 test('the card asks for a value that is not yet in the log', async () => {
@@ -143,6 +119,7 @@ test('the card asks for a value that is not yet in the log', async () => {
   await table.awaitSuggestion();
   await table.room.waitFor(table.anyone.tab.quorate.broadcast('tea'));
   await table.finish('raft/loseLeader', 'raft/comeBack');
+  await table.follow();
   await table.follow();
   await table.awaitSuggestion();
   expect(table.read(table.anyone)?.instruction).toContain('soup');
