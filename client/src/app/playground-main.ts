@@ -59,7 +59,12 @@ function showContents(unknownId = ''): void {
   mountWithFonts(h(ContentsPage, { unknownId: unknownId || null }));
 }
 
-async function startPlayground({ tabs, play: assignment, protocol }: Route<'playground'>): Promise<void> {
+async function startPlayground({
+  tabs,
+  play: assignment,
+  protocol,
+  show: topic,
+}: Route<'playground'>): Promise<void> {
   handleDroppedFiles();
   // The user has edited the fragment, for example by pasting the complete version of a truncated link.
   addEventListener('hashchange', () => location.reload());
@@ -90,7 +95,12 @@ async function startPlayground({ tabs, play: assignment, protocol }: Route<'play
   const isIntact = await playground.enter();
   if (!isIntact) root.before(notice(branchesText.peek().damaged));
   const { stores } = playground;
-  if ((assignment ?? linkedProtocol) !== undefined && stores.cluster.rewind?.branches.peek().length === 0)
+  if (stores.cluster.rewind?.branches.peek().length !== 0) return;
+  if (topic !== null) {
+    if (await playground.showCounterexample(protocol ?? '', topic)) return;
+    root.before(notice(branchesText.peek().noCounterexample));
+  }
+  if ((assignment ?? linkedProtocol) !== undefined)
     await startRunAndShowCluster(stores, (choice) => requireControl(stores.cluster).start(choice));
 }
 

@@ -39,7 +39,9 @@ export function ClusterView({ sentence, actions = <ActionBar />, onSelect }: Pro
   const isStarting = useContext(StartingMembers) !== undefined && features.value.length === 0;
   const suggestion = (
     <div class="cluster-suggestion">
-      <Slot name="suggestion">{isStarting && <div class="suggestion-placeholder" />}</Slot>
+      <Slot name="guide">
+        <Slot name="suggestion">{isStarting && <div class="suggestion-placeholder" />}</Slot>
+      </Slot>
     </div>
   );
   return (

@@ -64,6 +64,8 @@ type SlotProps = {
   headlineControls: NoProps;
   /** What to try next: above the action bar on a phone, and above the logs on a laptop. */
   suggestion: NoProps;
+  /** Replaces the suggestion while a script leads through the run. */
+  guide: NoProps;
   /** Extra buttons in the action bar while an earlier time is shown. */
   pastActions: NoProps;
   /** Replaces the content of the dialog in which the user types a command. */

@@ -8,6 +8,7 @@ import {
   UndoMenu,
   undoLastAction,
 } from './Branches.js';
+import { guide } from './guide.js';
 import { PlaygroundSetup, RecordingViewerLink } from './PlaygroundSetup.js';
 import { ExportRunButton, openShareDialog, ShareDialog, shareDialogName } from './Sharing.js';
 
@@ -27,6 +28,7 @@ export const playground: Feature = {
     dialog: (_, { name }) => name === shareDialogName && <ShareDialog />,
     notices: ({ cluster, navigation }) =>
       cluster.rewind !== null && navigation.view.value === 'cluster' && <BranchNotices />,
+    guide: (stores) => guide.value?.(stores) ?? false,
     pastActions: () => <ActionButton action={branchHere} />,
     messageButtons: ({ cluster, viewStore }, props) =>
       cluster.rewind !== null && viewStore.past.shown.value !== null && <PastMessageButtons {...props} />,

@@ -28,6 +28,7 @@ import { createStores, type Stores } from '../../workbench/stores/index.js';
 import { getTimeline } from '../../workbench/stores/timeline.js';
 import type { ViewStore } from '../../workbench/stores/view-store.js';
 import type { PlaygroundState } from './context.js';
+import { guide } from './guide.js';
 
 /** Interval between URL updates. Browsers allow only about three history updates per second. */
 const urlUpdateIntervalMs = 400;
@@ -101,6 +102,14 @@ export class Playground implements PlaygroundState {
     const { run, paused } = cluster.readStatus();
     if (run !== null && !paused) await cluster.control.pause();
     return true;
+  }
+
+  /** Starts a protocol's counterexample. Resolves to false if it has none on this topic. */
+  async showCounterexample(protocol: string, topic: string): Promise<boolean> {
+    const { openCounterexample } = await import('./counterexamples/open.js');
+    guide.value = await openCounterexample(protocol, topic, () => this.#simulation.cluster);
+    if (guide.value !== null) this.stores.navigation.show('cluster');
+    return guide.value !== null;
   }
 
   get routeParams(): RouteParams<'playground'> {

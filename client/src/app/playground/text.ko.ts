@@ -6,6 +6,7 @@ export const branches: typeof branchesText.value = {
   title: '분기',
   branchHere: '여기서 분기',
   branchHereHint: '이 시점부터 다르게 해 봅니다. 현재 분기는 그대로 남습니다.',
+  noCounterexample: '이 링크의 반례는 없습니다. 프로토콜 메뉴의 규칙…에서 반례를 고를 수 있습니다.',
   startsBranch: '새 분기가 만들어집니다.',
   undoMenu: '되돌리기…',
   undo: '마지막 동작 되돌리기',

@@ -7,6 +7,8 @@ export const branchesText = defineText('branches', {
   title: 'Branches',
   branchHere: 'Branch from here',
   branchHereHint: 'Try something else from this time. The current branch is kept.',
+  noCounterexample:
+    'This link names a counterexample that does not exist. Rules… in the protocol menu lists them.',
   startsBranch: 'This starts a new branch.',
   undoMenu: 'Undo…',
   undo: 'Undo last action',
