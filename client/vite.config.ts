@@ -17,7 +17,7 @@ const noDebug = path.join(import.meta.dirname, 'src/net/browser/no-debug.ts');
  * even if joining does not use it, provided that an index re-exports it, so the lookahead lists such modules.
  */
 const commonModules =
-  /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/\w+\/src\/(?:core|encoding|util|wire)\/(?!util\/random|messages|preview|suspicion|observation-helpers)|\/manifest\.ts$|client\/src\/(?:api\/(?:error|limits)|net\/framing\/send-queue|node\/keys\/keys|node\/disk\/(?:database|opfs-folder))\.ts$|\/(?:commands\/bounds|store\/command-text|node\/(?:limits|options)|breakpoint|trace\/(?:kinds|events|limits)|evidence\/signed|statement|link-requests|group-disk|message-steps|situation\/situation|faults\/(?:faults|strategies|byzantine|manual-play)|reply)\.ts$/;
+  /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/\w+\/src\/(?:core|encoding|util|wire)\/(?!util\/random|messages|preview|suspicion|observation-helpers)|\/manifest\.ts$|client\/src\/(?:api\/(?:error|limits)|net\/framing\/send-queue|node\/keys\/keys|node\/disk\/(?:database|opfs-folder))\.ts$|\/(?:commands\/bounds|store\/command-text|node\/(?:limits|options)|breakpoint|trace\/(?:kinds|events|limits)|evidence\/signed|statement|link-requests|group-disk|message-steps|situation\/situation|faults\/(?:faults|strategies|byzantine|manual-play|table)|reply)\.ts$/;
 
 /** Modules that connect to the signaling server. They must not import the other chunks. */
 const headStartModules =
@@ -193,10 +193,13 @@ const separateWorker: Plugin = {
       for (const chunk of chunks.filter(({ fileName }) =>
         [...imports, ...dynamicImports].includes(fileName),
       )) {
-        if (chunk.moduleIds.some((id) => id.endsWith('/app/main.tsx')))
+        if (chunk.moduleIds.some((id) => id.endsWith('/app/main.tsx'))) {
+          // The worker imports most of them through an index, so its own imports do not name them.
+          const shared = chunk.moduleIds.filter((id) => id.includes('/shared/'));
           this.error(
-            `The worker's chunk ${name} imports the page's entry. Add the module that they share to commonModules.`,
+            `The worker's chunk ${name} imports the page's entry. Add the module that they share to commonModules. It may be one of:\n${shared.join('\n')}`,
           );
+        }
         loaded.add(chunk);
       }
   },
