@@ -16,7 +16,7 @@ const cases = [
   ['raft', 'election-restriction', 'leader-completeness', 'log-older'],
   ['raft', 'commit-current-term-only', 'state-machine-safety', 'older-term-entry'],
   ['raft', 'log-consistency-check', 'log-matching', 'term-mismatch'],
-  ['raft', 'deduplication', 'at-most-once', 'results-received'],
+  ['raft', 'deduplication', 'at-most-once', null],
   ['raft', 'save-vote', 'election-safety', 'already-voted'],
   ['raft', 'confirm-reads', 'fresh-reads', 'read-held'],
   ['raft', 'quorum', 'election-safety', 'too-few-votes'],
@@ -26,11 +26,11 @@ const cases = [
   ['paxos', 'save-promises', 'one-value-chosen', 'accept-too-low'],
   ['paxos', 'quorum', 'one-value-chosen', 'value-adopted'],
   ['paxos', 'empty-disk', 'one-value-chosen', 'value-adopted'],
-  ['multi-paxos', 'deduplication', 'at-most-once', 'results-received'],
+  ['multi-paxos', 'deduplication', 'at-most-once', null],
   ['multi-paxos', 'empty-disk', 'agreement', 'chosen-sent'],
   ['zab', 'most-recent-history', 'agreement', 'results-received'],
   ['zab', 'reject-older-epochs', 'agreement', 'older-proposal'],
-  ['zab', 'deduplication', 'at-most-once', 'results-received'],
+  ['zab', 'deduplication', 'at-most-once', null],
   ['zab', 'empty-disk', 'agreement', 'results-received'],
   ['pbft', 'quorum', 'agreement', 'pre-prepared'],
   ['pbft', 'commit-phase', 'agreement', 'few-commits'],
@@ -98,7 +98,12 @@ test.each(cases)(
     const reasons = getCluster().run?.history.trace.all.flatMap(
       (event) => ('reasons' in event && event.reasons) || [],
     );
-    expect(reasons?.map(({ code }) => code)).toContain(reason);
+    if (reason !== null) expect(reasons?.map(({ code }) => code)).toContain(reason);
+    // The store recognises a retry, which has an entry of its own and no reason.
+    else
+      expect(
+        getCluster().run?.history.cluster.observed(getCluster().nodes.value[2]?.id ?? '')?.commitIndex,
+      ).toBe(2);
     await getCluster().control.resume();
     getCluster().advance(20_000);
     expect(listViolated(getCluster())).toEqual([]);
