@@ -132,7 +132,7 @@ describe('a class', () => {
       () => ada.quorate.groups.restart({ protocol: 'paxos', options: { phase1QuorumSize: 1 } }),
       () => ada.quorate.start({ situation: 'rules off: save-vote\nA: 1\nB: 1\nC: 1' }),
     ])
-      await expect(sim.waitFor(start())).rejects.toMatchObject({ code: 'rules-locked' });
+      await expect(sim.waitFor<unknown>(start())).rejects.toMatchObject({ code: 'rules-locked' });
     await sim.waitFor(di.quorate.stop());
     // The same quorum is unsafe among this table's four people.
     await expect(sim.waitFor(di.quorate.start({ protocol: 'raft', options }))).rejects.toMatchObject({

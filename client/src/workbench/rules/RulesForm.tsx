@@ -8,7 +8,7 @@ import {
   type SafetyRule,
 } from '@quorate/protocols/core';
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { requireProtocol } from '../../api/validation.js';
 import { type CounterexampleTopic, getCounterexampleUrl } from '../../app/playground/counterexamples/link.js';
 import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
@@ -50,6 +50,9 @@ export function RulesForm(props: Props) {
   const { protocol, nodes, current, isLocked = false } = props;
   const text = rulesText.value;
   const [draft, setDraft] = useState(current);
+  const heading = useRef<HTMLHeadingElement>(null);
+  // The form may replace the editor in an open dialog, which has scrolled and has lost its focus.
+  useEffect(() => heading.current?.focus(), []);
   const { rules, quorums } = getChangeableRules(requireProtocol(protocol));
   const book = getProtocolView(protocol).rules;
   const { disabledRules } = draft;
@@ -66,7 +69,9 @@ export function RulesForm(props: Props) {
   const listed = rules.filter((id) => id !== 'joint-consensus' || current.disabledRules.includes(id));
   return (
     <div class="rules-form" data-wide>
-      <h2>{text.title(getProtocolName(protocol))}</h2>
+      <h2 ref={heading} tabIndex={-1}>
+        {text.title(getProtocolName(protocol))}
+      </h2>
       {!isLocked && <p class="muted">{text.intro}</p>}
       <ul>
         {quorums.length > 0 && (

@@ -1,4 +1,4 @@
-import type { RuleChanges } from '@quorate/protocols/core';
+import { hasChangedQuorum, type RuleChanges, readRuleChanges, toRuleOptions } from '@quorate/protocols/core';
 import type { Situation } from '@quorate/runtime/situation';
 import { readSituation, writeSituation } from '@quorate/runtime/situation-text';
 import { startRun } from '../frame/ProtocolMenu.js';
@@ -16,8 +16,12 @@ export function changeRules(stores: Stores, changes: RuleChanges): Promise<void>
     : startSituation(stores, replaceSituationRules(situation, changes));
 }
 
-export function replaceSituationRules(situation: Situation, changes: RuleChanges): Situation {
-  return { ...situation, ...changes };
+export function replaceSituationRules(
+  { quorumSizes: _, ...situation }: Situation,
+  changes: RuleChanges,
+): Situation {
+  const { disabledRules, quorumSizes } = readRuleChanges(toRuleOptions(changes));
+  return { ...situation, disabledRules, ...(hasChangedQuorum(quorumSizes) && { quorumSizes }) };
 }
 
 /** Returns why a situation cannot have these rules, or null. Some states can arise only while a rule is off. */

@@ -7,6 +7,9 @@ import { CopyField, copyText } from '../../ui/CopyField.js';
 import { useIsLarge } from '../../ui/hooks/media-queries.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { actionText } from '../actions/action.text.js';
+import { hasChangeableRules } from '../rules/actions.js';
+import { SituationRulesForm } from '../rules/SituationRulesForm.js';
+import { rulesText } from '../rules/text.js';
 import { formatSituationLink } from '../setup/situation-link.js';
 import { useStores } from '../stores/index.js';
 import { isAnswerWithheld } from './actions.js';
@@ -37,6 +40,7 @@ export function EditorForm({ initialText = '', renderButtons, ...start }: Situat
   const [text, setText] = useState(drafts.get(initialText) ?? (initialText || listPresets()[0]?.text) ?? '');
   const [ownText, setOwnText] = useState(isPreset(text) ? '' : text);
   const [wantsAnswer, setWantsAnswer] = useState(false);
+  const [showsRules, setShowsRules] = useState(false);
   const { situation, problems } = useMemo(() => readSituation(text), [text]);
   const isEmpty = text.trim() === '';
   const lastGood = useRef(situation);
@@ -45,6 +49,7 @@ export function EditorForm({ initialText = '', renderButtons, ...start }: Situat
   const offersAnswer = shown !== null && hasAnswer(shown) && !isAnswerWithheld(stores);
   const disabledReason = situation !== null ? null : words.editor[isEmpty ? 'empty' : 'fixFirst'];
   const field = useRef<HTMLTextAreaElement>(null);
+  const heading = useRef<HTMLHeadingElement>(null);
   const preview = useRef<HTMLDivElement>(null);
   // On a phone, the answer is far below the text.
   useEffect(() => {
@@ -60,9 +65,19 @@ export function EditorForm({ initialText = '', renderButtons, ...start }: Situat
     setWantsAnswer(false);
     if (chosen === '') field.current?.focus();
   };
+  const leaveRules = (edited: string): void => {
+    if (edited !== text) type(edited);
+    setShowsRules(false);
+    // The button that has the focus is about to be removed.
+    requestAnimationFrame(() => heading.current?.focus());
+  };
+  if (showsRules && situation !== null)
+    return <SituationRulesForm text={text} situation={situation} onDone={leaveRules} />;
   return (
     <div class="situation-editor" data-wide>
-      <h2>{words.editor.title}</h2>
+      <h2 ref={heading} tabIndex={-1}>
+        {words.editor.title}
+      </h2>
       <div class="situation-text">
         <Presets text={text} ownText={ownText} onChoose={choose} />
         <TextField field={field} text={text} problems={isEmpty ? [] : problems} onInput={type} />
@@ -77,6 +92,11 @@ export function EditorForm({ initialText = '', renderButtons, ...start }: Situat
         {situation !== null && renderButtons?.(situation)}
         {/* A local file's address would reveal its path, and open nowhere else. */}
         {location.protocol !== 'file:' && <CopyLink text={text} disabledReason={disabledReason} />}
+        {hasChangeableRules(shown?.protocol ?? null) && (
+          <Button disabledReason={disabledReason} onClick={() => setShowsRules(true)}>
+            {rulesText.value.open}
+          </Button>
+        )}
         {offersAnswer && (
           <Button onClick={() => setWantsAnswer(!wantsAnswer)}>
             {wantsAnswer ? words.hideAnswer : words.showAnswer}

@@ -24,9 +24,18 @@ const quorumNames: { readonly [Option in QuorumOption]: string } = {
   phase2QuorumSize: 'phase 2 quorum',
 };
 
+export function writeRuleLines({ disabledRules, quorumSizes = {} }: Situation): string[] {
+  return [
+    ...(disabledRules.length > 0 ? [`rules off: ${disabledRules.join(', ')}`] : []),
+    ...quorumOptions.flatMap((option) =>
+      quorumSizes[option] === undefined ? [] : `${quorumNames[option]}: ${quorumSizes[option]}`,
+    ),
+  ];
+}
+
 /** Returns text that `readSituation` reads as the same situation. It leaves out what the defaults give. */
 export function writeSituation(situation: Situation): string {
-  const { protocol, question, choices, nodes, partition, disabledRules, quorumSizes = {} } = situation;
+  const { protocol, question, choices, nodes, partition } = situation;
   const references = nodes.map(({ name }) => writeWord(name));
   const names = nodes.map(({ name }) => name);
   const writeEntries = createEntryWriter(situation);
@@ -50,10 +59,7 @@ export function writeSituation(situation: Situation): string {
       `question: ${isPlainProse(question) && !question.startsWith('"') ? question : quote(question)}`,
     choices.length > 0 &&
       `choices: ${choices.map((choice) => writeChoice(choice, choices.length)).join(' | ')}`,
-    disabledRules.length > 0 && `rules off: ${disabledRules.join(', ')}`,
-    ...quorumOptions.map(
-      (option) => quorumSizes[option] !== undefined && `${quorumNames[option]}: ${quorumSizes[option]}`,
-    ),
+    ...writeRuleLines(situation),
     highestTerm > lastTerm && `term: ${highestTerm}`,
     ...lines,
     partition.length > 0 &&

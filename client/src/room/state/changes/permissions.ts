@@ -1,4 +1,4 @@
-import { type NodeId, noRuleChanges } from '@quorate/protocols/core';
+import type { NodeId } from '@quorate/protocols/core';
 import type { Situation } from '@quorate/runtime/situation';
 import { QuorateError } from '../../../api/error.js';
 import { mayStudentsType } from '../../../api/free-text.js';
@@ -62,7 +62,8 @@ export function mayStudentStartSituation(document: RoomDocument, situation: Situ
 }
 
 export function isSameApartFromRules(one: Situation, other: Situation): boolean {
-  const encode = (situation: Situation): string => JSON.stringify({ ...situation, ...noRuleChanges });
+  const encode = (situation: Situation): string =>
+    JSON.stringify({ ...situation, disabledRules: undefined, quorumSizes: undefined });
   return encode(one) === encode(other);
 }
 

@@ -1,6 +1,12 @@
+import { hasChangedQuorum } from '@quorate/protocols/core';
 import { summarizeNames } from '../../../ui/text/lists.ko.js';
 import type { membershipSentences as english } from './membership.text.js';
 import { subject, topic } from './particles.js';
+import type { SentenceContext } from './sentences.js';
+
+/** A changed quorum also fixes the members under Raft. */
+const nameFixed = ({ status, text }: SentenceContext): string =>
+  hasChangedQuorum(status.options) ? '이 클러스터' : text.name;
 
 export const membershipSentences: typeof english.value = {
   joined: ({ nodes }, { isOwn }) =>
@@ -27,10 +33,11 @@ export const membershipSentences: typeof english.value = {
   'new-voters': ({ nodes, count }, { isOwn }) =>
     `${isOwn ? '내 노드가' : `${summarizeNames(nodes)} 님이`} ${count === 0 ? '' : '예비 노드 대신 '}투표권을 얻었습니다.`,
   'log-kept': '로그의 좁은 회색 엔트리가 이 변경의 기록입니다. 명령은 그대로 남습니다.',
-  'restarts-soon': (_, { text }) => `${topic(text.name)} 멤버를 바꿀 수 없어 곧 새로 시작합니다.`,
-  'restarted-empty': (_, { text }) => `${topic(text.name)} 멤버를 바꿀 수 없어 빈 로그로 새로 시작했습니다.`,
-  'earlier-values-gone': (_, { text }) =>
-    `${topic(text.name)} 멤버를 바꿀 수 없어 새로 시작했습니다. 사라진 것은 그 전의 값뿐입니다.`,
+  'restarts-soon': (_, context) => `${topic(nameFixed(context))} 멤버를 바꿀 수 없어 곧 새로 시작합니다.`,
+  'restarted-empty': (_, context) =>
+    `${topic(nameFixed(context))} 멤버를 바꿀 수 없어 빈 로그로 새로 시작했습니다.`,
+  'earlier-values-gone': (_, context) =>
+    `${topic(nameFixed(context))} 멤버를 바꿀 수 없어 새로 시작했습니다. 사라진 것은 그 전의 값뿐입니다.`,
   'situation-restarts-soon': '남은 노드가 너무 적어 곧 상황을 처음부터 다시 시작합니다.',
   'situation-restarted': '지금 있는 사람들로 상황을 처음부터 다시 시작했습니다.',
   'commands-lost': '투표 노드가 한꺼번에 너무 많이 나가서, 그 전의 명령은 사라졌습니다.',

@@ -1,8 +1,13 @@
+import { hasChangedQuorum } from '@quorate/protocols/core';
 import type { ClaimFields, MembershipClaims } from '../../../protocols/claim.js';
 import { defineText } from '../../../ui/text/language.js';
 import { summarizeNames } from '../../../ui/text/lists.en.js';
 import { pluralize } from '../../../ui/text/sentence.js';
 import type { SentenceContext, Sentences } from './sentences.js';
+
+/** A changed quorum also fixes the members under Raft. */
+const nameFixed = ({ status, text }: SentenceContext): string =>
+  hasChangedQuorum(status.options) ? 'This cluster' : text.name;
 
 const about =
   (many: string, one: string) =>
@@ -35,11 +40,11 @@ export const membershipSentences = defineText<Sentences<MembershipClaims>>('memb
   'new-voters': ({ nodes, count }, { isOwn }) =>
     `${isOwn ? 'You are now a voter' : `${summarizeNames(nodes)} ${pluralize(nodes.length, 'is now a voter', 'are now voters')}`}${count === 0 ? '' : `, in place of ${count === 1 ? 'a spare' : `${count} spares`}`}.`,
   'log-kept': 'The narrow grey log entries record the change, and no command is lost.',
-  'restarts-soon': (_, { text }) => `${text.name} has fixed members, so a new run will start.`,
-  'restarted-empty': (_, { text }) =>
-    `${text.name} has fixed members, so it started a new run with empty logs.`,
-  'earlier-values-gone': (_, { text }) =>
-    `Only the earlier values are gone: ${text.name} has fixed members, so it started a new run.`,
+  'restarts-soon': (_, context) => `${nameFixed(context)} has fixed members, so a new run will start.`,
+  'restarted-empty': (_, context) =>
+    `${nameFixed(context)} has fixed members, so it started a new run with empty logs.`,
+  'earlier-values-gone': (_, context) =>
+    `Only the earlier values are gone: ${nameFixed(context)} has fixed members, so it started a new run.`,
   'situation-restarts-soon': 'Too few nodes remain, so the situation will start over.',
   'situation-restarted': 'The situation has started over with those who are here.',
   'commands-lost': 'Too many voters left at once, so the commands from before then are lost.',
