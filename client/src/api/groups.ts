@@ -145,6 +145,8 @@ export type GroupRunReport = {
   readonly quorum: number;
   /** Absent if the run has the standard rules. */
   readonly rules?: ChangedRules;
+  /** How many of the run's `nodes` have been restarted with an empty disk. Absent if none has. */
+  readonly lostDisks?: { readonly protocol: string; readonly nodes: number; readonly count: number };
   readonly leader: string | null;
   readonly epoch: number;
   readonly speed: number;

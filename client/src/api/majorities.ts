@@ -81,6 +81,13 @@ export function getQuorumSize(protocol: string | null, voterCount: number, optio
 /** How a run differs from its protocol. `nodes` is the number of voters that count towards its quorums. */
 export type ChangedRules = RuleChanges & { readonly protocol: string; readonly nodes: number };
 
+/** See `GroupRunReport.lostDisks`. */
+export const LostDisksSchema = v.object({
+  protocol: v.pipe(v.string(), v.maxLength(32)),
+  nodes: CounterSchema,
+  count: CounterSchema,
+});
+
 export const ChangedRulesSchema: v.GenericSchema<ChangedRules> = v.object({
   protocol: v.pipe(v.string(), v.maxLength(80)),
   nodes: CounterSchema,

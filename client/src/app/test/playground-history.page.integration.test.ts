@@ -1,11 +1,19 @@
+import { encodeValue } from '@quorate/protocols/encoding';
+import { deflate } from '@quorate/runtime/wire';
+import { base64urlnopad } from '@scure/base';
 import { expect, test, vi } from 'vitest';
 import { openPlayground, usePlaygroundBrowser } from '../../../testing/live/playground-page.js';
+import { requireControl } from '../../cluster/cluster.js';
+import { RecordedCluster } from '../../cluster/recorded-cluster.js';
+import { parseRecording, serialiseRecording } from '../../cluster/recordings/json-lines.js';
+import { decodeSavedRun, encodeSavedRun } from '../../cluster/simulated/saved-run.js';
 import { createBidirectionalFaults } from '../../cluster/state/faults/node-faults.js';
 import { createLinkCutFaults } from '../../cluster/state/faults/partition-faults.js';
 import { convertTimelinePositionToTime } from '../../cluster/state/timeline/timeline-position.js';
 import { stripMarkup } from '../../ui/text/sentence.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { listOutcomes } from '../../workbench/history/outcomes.js';
+import { buildRecording } from '../../workbench/recordings/build-recording.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import { getTimeline } from '../../workbench/stores/timeline.js';
 import { describeAction, getBranchLabel } from '../playground/describe-action.js';
@@ -119,4 +127,36 @@ test('the headline reports each tap while the simulation is paused', async () =>
   expect(readHeadline(stores)).toContain('“tea”');
   await act(quorate.restart(idOf('Jun')));
   expect(readHeadline(stores)).toMatch(/^Jun has restarted/);
+});
+
+test('a lost disk is on the timeline, and is named as the cause of a lost entry', async () => {
+  const { now, idOf, act, partition } = await startRaft();
+  const { quorate, stores } = now();
+  const readReason = () => stripMarkup(chooseHeadline(stores)?.why ?? '');
+  await partition();
+  await act(requireControl(stores.cluster).submit(idOf('Ada'), { op: 'put', path: '/x', value: 'tea' }));
+  await act(quorate.restart(idOf('Kim'), { emptyDisk: true }));
+  expect(readTimeline(stores).at(-1)).toBe('Kim restarted with an empty disk.');
+  expect(readHeadline(stores)).toMatch(/^Kim has lost its disk/);
+  expect(readReason()).toBe('A lost disk is outside Raft’s fault model.');
+  expect(quorate.safety()?.invariants.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
+
+  for (const name of ['Ada', 'Tomás', 'Kim']) await act(quorate.crash(idOf(name)));
+  await act(quorate.faults.clear());
+  await act(quorate.restart(idOf('Kim'), { emptyDisk: true }));
+  expect(chooseHeadline(stores)?.isViolation).toBe(true);
+  expect(readReason()).toMatch(/Kim lost its disk\. A lost disk is outside Raft’s fault model\.$/);
+  // A recording may begin after the loss.
+  const [lostDisks, recorded] = [[idOf('Kim')], { ...buildRecording(stores), events: [] }];
+  const opened = parseRecording(serialiseRecording(recorded).join('\n')).recorded;
+  expect(new RecordedCluster(opened).safety()).toMatchObject({ lostDisks });
+});
+
+test('a step in a link from before messages could overtake keeps their order', () => {
+  const step = { type: 'step', node: 'a'.repeat(26), step: { kind: 'deliver', message: 'm' } } as const;
+  const setup = { run: 'run', protocol: 'raft', options: {}, voters: [], speed: 1 };
+  const branch = { nowMs: 1, actions: [{ atMs: 0, action: step }] };
+  const older = base64urlnopad.encode(deflate(encodeValue({ format: 4, setup, ...branch })));
+  expect(decodeSavedRun(older)?.branch.actions[0]?.action).toEqual({ ...step, keepsOrder: true });
+  expect(decodeSavedRun(encodeSavedRun({ setup, branch }))?.branch).toEqual(branch);
 });

@@ -275,6 +275,10 @@ export const raftRules: typeof raftRulesText.value = {
       did: `${josa(me, '이/가')} ${index}번부터의 엔트리를 ${from}의 엔트리로 바꿨습니다.`,
       because: `리더의 ${index}번 엔트리는 임기가 ${term}인데, ${josa(me, '은/는')} 그 자리에 임기 ${ownTerm}의 엔트리를 가지고 있었습니다.`,
     }),
+    'committed-entry-kept': ({ me, from, index, term, ownTerm }) => ({
+      did: `${josa(me, '이/가')} 커밋된 ${index}번 엔트리와 어긋나는 ${from}의 메시지를 무시했습니다.`,
+      because: `그 엔트리의 임기는 ${ownTerm}인데, 리더의 로그에서는 ${term}입니다. 디스크 유실이나 비잔틴 노드가 있어야 생기는 일이며, Raft는 이를 복구하지 못합니다.`,
+    }),
     'entries-stored': ({ me, from, prevLogIndex, prevLogTerm, ownTerm, first, last }) => ({
       did: `${josa(me, '이/가')} ${from}에게서 받은 ${josa(formatEntryRange(first, last), '을/를')} 저장했습니다.`,
       because:

@@ -288,6 +288,10 @@ export const raftRulesText = defineText<LogRulesText<typeof raftRules>>('raftRul
       did: `${me} replaced its entries from ${index} on with ${from}’s.`,
       because: `The leader’s entry ${index} has term ${term}, but ${me}’s had term ${ownTerm}.`,
     }),
+    'committed-entry-kept': ({ me, from, index, term, ownTerm }) => ({
+      did: `${me} ignored ${from}, whose log contradicts its committed entry ${index}.`,
+      because: `That entry has term ${ownTerm}, but the leader’s has term ${term}. Raft cannot repair this: it takes a lost disk or a Byzantine node.`,
+    }),
     'entries-stored': ({ me, from, prevLogIndex, prevLogTerm, ownTerm, first, last }) => ({
       did: `${me} stored ${formatEntryRange(first, last)} from ${from}.`,
       because:

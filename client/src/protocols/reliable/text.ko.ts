@@ -27,7 +27,7 @@ export const reliable: typeof reliableText.value = {
     'note:relays-for-suspected': (me, d, name) =>
       `${getNodeNameFromField(d, 'origin', name)}의 다운이 의심되어 ${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 그 메시지를 대신 중계합니다.`,
     'note:broadcast-missed': (me, d, name) =>
-      `${getNodeNameFromField(d, 'origin', name)}의 메시지 ${formatRangeFromFields(d, 'first', 'last', formatBroadcastRange)}은 ${me}에게 전달될 수 없습니다: 다른 노드의 버퍼가 가득 차 이미 삭제되었습니다.`,
+      `${getNodeNameFromField(d, 'origin', name)}의 메시지 ${formatRangeFromFields(d, 'first', 'last', formatBroadcastRange)}은 ${me}에게 전달될 수 없습니다: 다른 노드의 버퍼가 가득 찼거나 디스크가 유실되어 이미 삭제되었습니다.`,
     'note:node-suspected': (me, d, name) =>
       d['isReported'] === true
         ? `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${getNodeNameFromField(d, 'node', name)}의 다운을 의심합니다: 다른 노드의 장애 감지기가 보고했습니다.`

@@ -29,7 +29,7 @@ export const reliableText = defineText('reliable', {
     'note:relays-for-suspected': (me, d, name) =>
       `${getNodeNameFromField(d, 'origin', name)} may have crashed, so its broadcasts are relayed by ${summarizeNames(getReportingNodeNames(me, d, name))}.`,
     'note:broadcast-missed': (me, d, name) =>
-      `${me} will never deliver ${getNodeNameFromField(d, 'origin', name)}’s ${formatRangeFromFields(d, 'first', 'last', formatBroadcastRange)}: the other nodes ran out of buffer space.`,
+      `${me} will never deliver ${getNodeNameFromField(d, 'origin', name)}’s ${formatRangeFromFields(d, 'first', 'last', formatBroadcastRange)}: the other nodes ran out of buffer space or lost their disks.`,
     'note:node-suspected': (me, d, name) =>
       d['isReported'] === true
         ? `${getNodeNameFromField(d, 'node', name)} is suspected by ${summarizeNames(getReportingNodeNames(me, d, name))}, based on another node’s failure detector.`

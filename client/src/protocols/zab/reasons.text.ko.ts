@@ -251,7 +251,11 @@ export const zabReasons: typeof zabReasonsText.value = {
   }),
   'history-diverged': ({ me, from, keep }) => ({
     did: `${topic(me)} ${josa(from, '과/와')} 동기화할 수 없습니다.`,
-    because: `zxid ${keep}까지 남기라고 하는데 그 자리에 그 트랜잭션이 없습니다. 안전 규칙이 꺼져 있습니다.`,
+    because: `zxid ${keep}까지 남기라고 하는데 그 자리에 그 트랜잭션이 없습니다. 규칙을 껐거나 디스크 유실 또는 비잔틴 노드가 있어야 생기는 일입니다.`,
+  }),
+  'committed-transaction-kept': ({ me, from, keep }) => ({
+    did: `${subject(me)} 커밋된 트랜잭션을 지우라는 ${from}의 요청을 따르지 않았습니다.`,
+    because: `히스토리를 zxid ${keep}까지만 남기라는 요청입니다. 디스크 유실이나 비잔틴 노드가 있어야 생기는 일이며, ZAB는 이를 복구하지 못합니다.`,
   }),
   'not-synchronized': ({ me, from }) => ({
     did: `${subject(me)} ${from}의 메시지를 처리하지 않았습니다.`,

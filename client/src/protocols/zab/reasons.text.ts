@@ -265,7 +265,11 @@ export const zabReasonsText = defineText<LogRulesText<typeof zabRules>['reasons'
   }),
   'history-diverged': ({ me, from, keep }) => ({
     did: `${me} can’t synchronize with ${from}.`,
-    because: `${from} tells it to keep everything up to zxid ${keep}, but ${me} does not have that transaction there. A safety rule is switched off.`,
+    because: `${from} tells it to keep everything up to zxid ${keep}, but ${me} does not have that transaction there. That takes a disabled rule, a lost disk or a Byzantine node.`,
+  }),
+  'committed-transaction-kept': ({ me, from, keep }) => ({
+    did: `${me} refused to delete a committed transaction for ${from}.`,
+    because: `${from} asks it to keep only its history up to zxid ${keep}. ZAB cannot repair this: it takes a lost disk or a Byzantine node.`,
   }),
   'not-synchronized': ({ me, from }) => ({
     did: `${me} did not act on ${from}’s message.`,

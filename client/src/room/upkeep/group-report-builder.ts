@@ -85,10 +85,12 @@ export class GroupReportBuilder {
     // As in the cluster view, evidence exposes its signer only once agreement is violated.
     const exposed = run.isAgreementViolated ? [...revealed, ...proven] : revealed;
     const rules = findChangedRules(protocol, run.options, voters.length);
+    const count = this.#room.presence.listLostDisks(run).length;
     return {
       ...{ id, protocol, paused, speed, voters, leader, epoch },
       quorum: getQuorumSize(protocol, voters.length, run.options),
       ...(rules && { rules }),
+      ...(count > 0 && { lostDisks: { protocol, nodes: voters.length, count } }),
       isElecting: states.some((each) => each.leader === null),
       hasFaults: run.faults.length > 0,
       isAgreementViolated: isFree && run.isAgreementViolated,

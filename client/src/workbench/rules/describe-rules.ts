@@ -7,6 +7,7 @@ import {
 } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import { getSituationOptions, type Situation } from '@quorate/runtime/situation';
+import type { GroupRunReport } from '../../api/groups.js';
 import { type ChangedRules, findChangedRules } from '../../api/majorities.js';
 import type { Json } from '../../api/types.js';
 import { getProtocolView } from '../../protocols/registry.js';
@@ -41,6 +42,23 @@ export function describeRules(rules: ChangedRules): { readonly text: string; rea
     ),
     isUnsafe: isUnsafe(rules),
   };
+}
+
+/** How many of a run's `nodes` have been restarted with an empty disk. A table's report has no `names`. */
+export type LostDisks = NonNullable<GroupRunReport['lostDisks']> & { readonly names?: readonly string[] };
+
+/** Names the lost disks, and compares them with the protocol's fault model. */
+export function describeLostDisks({
+  protocol,
+  nodes,
+  count,
+  names,
+}: LostDisks): ReturnType<typeof describeRules> {
+  const { notice } = rulesText.value;
+  const loss = notice.lostDisks(names, count);
+  const f = findManifest(protocol)?.faultModel.maxByzantineNodes?.(nodes);
+  if (f === undefined) return { text: notice.outsideModel(loss), isUnsafe: true };
+  return { text: notice[count > f ? 'beyondTolerance' : 'withinTolerance'](loss, f), isUnsafe: count > f };
 }
 
 export function isUnsafe(rules: ChangedRules): boolean {

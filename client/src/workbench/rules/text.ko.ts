@@ -58,6 +58,10 @@ export const ruleChanges: typeof rulesText.value = {
   restoredBy: (name) => `${name} 님이 기본 규칙으로 복원하고 새로 시작했습니다.`,
   notice: {
     rulesOff: (rules) => `안전하지 않음: ${sayOff(rules)}`,
+    lostDisks: (names, count) => `${names ? names.join(', ') : `노드 ${count}개`}의 디스크 유실`,
+    outsideModel: (loss) => `안전하지 않음: ${loss}은 장애 모델을 벗어납니다.`,
+    withinTolerance: (loss, f) => `${loss}은 허용 장애 수 f = ${f}에 포함됩니다.`,
+    beyondTolerance: (loss, f) => `안전하지 않음: ${loss}로 허용 장애 수(f = ${f})를 넘었습니다.`,
     unsafeQuorum: (sizes, nodes) => `안전하지 않은 정족수: ${formatSizes(sizes, nodes)}.`,
     safeQuorum: (sizes, nodes) => `바뀐 정족수: ${formatSizes(sizes, nodes)}(안전함).`,
   },

@@ -69,6 +69,11 @@ export const rulesText = defineText('ruleChanges', {
   restoredBy: (name: string) => `${name} restored the standard rules and started a new run.`,
   notice: {
     rulesOff: (rules: readonly string[]) => `Unsafe: ${sayOff(rules)}`,
+    lostDisks: (names: readonly string[] | undefined, count: number) =>
+      `${names ? joinNames(names) : formatCount(count, 'node')} lost ${pluralize(count, 'its disk', 'their disks')}`,
+    outsideModel: (loss: string) => `Unsafe: ${loss}, which is outside the fault model.`,
+    withinTolerance: (loss: string, f: number) => `${loss}, which counts towards f = ${f}.`,
+    beyondTolerance: (loss: string, f: number) => `Unsafe: ${loss}, which is more than f = ${f}.`,
     unsafeQuorum: (sizes: readonly number[], nodes: number) => `Unsafe quorum: ${formatSizes(sizes, nodes)}.`,
     safeQuorum: (sizes: readonly number[], nodes: number) =>
       `Changed quorum: ${formatSizes(sizes, nodes)} (safe).`,

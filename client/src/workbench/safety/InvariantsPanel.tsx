@@ -8,7 +8,7 @@ import { describeInvariant } from '../../protocols/common/invariant-text.js';
 import { customText } from '../../protocols/custom/text.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { markUpNodeName } from '../../ui/text/sentence.js';
+import { joinSentences, markUpNodeName } from '../../ui/text/sentence.js';
 import { Slot } from '../feature.js';
 import { describeUnsafeRules, isUnsafe } from '../rules/describe-rules.js';
 import { RunRulesNotice } from '../rules/RulesNotice.js';
@@ -192,9 +192,12 @@ function LikelyCause({ invariant, safety }: InvariantProps) {
   const { cluster, roster } = useStores();
   const text = safetyText.value;
   const lostDisks = safety.lostDisks.map((id) => markUpNodeName(roster.nameOf(id)));
-  if (lostDisks.length > 0) return <Sentence text={`: ${text.disk.lost(lostDisks)}`} />;
-  const toleranceWarning = describeExceededTolerance(safety, cluster);
   const rules = findRunRules(cluster);
+  if (lostDisks.length > 0) {
+    const changes = rules && isUnsafe(rules) ? describeUnsafeRules(rules) : '';
+    return <Sentence text={`: ${joinSentences(`${text.disk.lost(lostDisks)}.`, changes)}`} />;
+  }
+  const toleranceWarning = describeExceededTolerance(safety, cluster);
   if (rules && isUnsafe(rules))
     return (
       <>

@@ -43,6 +43,8 @@ export function describeViolation(stores: Stores): ExplainedClaim | null {
   const violated = disagreement ?? safety?.invariants.find(({ verdict }) => verdict === 'violated');
   const rules = findRunRules(cluster);
   const changes: Claim[] = rules && isUnsafe(rules) ? [{ kind: 'unsafe-rules', rules }] : [];
+  const lostDisks = listLostDisks(stores);
+  if (lostDisks.length > 0) changes.push({ kind: 'lost-disks', ...describeDiskFault(stores, lostDisks) });
   // A tab that joined late may lack the reports that prove the violation.
   if (safety === null || violated === undefined)
     return viewStore.past.shown.value === null && isViolationAnnounced(stores)
@@ -73,17 +75,14 @@ export function describeViolation(stores: Stores): ExplainedClaim | null {
   const attack: Claim = haveVotedTwice
     ? { kind: 'voted-for-both', needed, ...limit }
     : { kind: hasLied ? 'lied' : 'were-byzantine', ...limit };
-  const lostDisks = sortByName(run, listLostDisks(stores));
   // A node that contradicts itself after losing its disk is proven Byzantine, although nobody has made it lie.
   const isLie = isAttack && nodes.some((node) => !lostDisks.includes(node));
-  const losses: Claim[] =
-    lostDisks.length === 0 ? [] : [{ kind: 'lost-disks', ...describeDiskFault(stores, lostDisks) }];
   return {
     text:
       disagreement === undefined
         ? { kind: 'invariant-violated', verdict: violated }
         : { kind: 'agreement-violated', index: isLog ? conflict.index : null },
-    why: [conflict?.claim ?? firstConflict, ...(isLie ? [attack] : []), ...changes, ...losses],
+    why: [conflict?.claim ?? firstConflict, ...(isLie ? [attack] : []), ...changes],
   };
 }
 

@@ -100,6 +100,10 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     member.requested.clear();
   }
 
+  afterDiskLoss(node: NodeId): void {
+    this.memberOf(node).delivered.clear();
+  }
+
   abstract atQuiescence(remaining: readonly NodeId[]): Violation | null;
 
   /** Returns whether the node's crash count is still the given one. */

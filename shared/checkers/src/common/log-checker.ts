@@ -76,6 +76,8 @@ export abstract class LogChecker<State extends LogApplyProgress<unknown>, Messag
   protected readonly nodes = new Map<NodeId, LogHistory & History>();
   /** All nodes have compacted their logs up to this index, so the checker has forgotten those entries. */
   protected prunedIndex: Index = 0;
+  /** The nodes that have been restarted with an empty disk, and may therefore contradict their earlier promises. */
+  protected readonly lostDisks = new Set<NodeId>();
   private readonly spec: LogCheckerSpec;
   /** The entry that was first applied at each index. */
   private readonly applied = new Map<Index, CommittedEntry>();
@@ -119,6 +121,10 @@ export abstract class LogChecker<State extends LogApplyProgress<unknown>, Messag
   afterCrash(node: NodeId): void {
     // A write in progress may or may not survive. The next `start` event shows which did.
     this.historyOf(node).mirror.pending.length = 0;
+  }
+
+  afterDiskLoss(node: NodeId): void {
+    this.lostDisks.add(node);
   }
 
   protected abstract getLog(state: State): Log<unknown, unknown>;

@@ -129,6 +129,14 @@ export class PaxosInvariantChecker implements InvariantChecker<PaxosState, Paxos
     member.hasLearned = false;
   }
 
+  afterDiskLoss(node: NodeId): void {
+    const member = this.historyOf(node);
+    member.promised = 0;
+    member.votes.clear();
+    member.begun.clear();
+    this.highestEarlierBallot = 0;
+  }
+
   atQuiescence(remaining: readonly NodeId[]): Violation | null {
     const correct = remaining.filter((node) => !this.byzantineNodes.has(node));
     const members = correct.map((node) => [node, this.historyOf(node)] as const);

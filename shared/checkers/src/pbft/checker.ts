@@ -94,6 +94,11 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     if (memory !== undefined) memory.mirror.pending.length = 0;
   }
 
+  /** A replica that has lost its disk is one of the f faulty ones. */
+  afterDiskLoss(node: NodeId): void {
+    this.markByzantine(node);
+  }
+
   markByzantine(node: NodeId): void {
     this.byzantineNodes.add(node);
     this.nodes.delete(node);

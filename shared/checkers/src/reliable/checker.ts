@@ -90,6 +90,14 @@ export class ReliableChecker extends BroadcastChecker<ReliableBroadcastState, Re
     return violation;
   }
 
+  override afterDiskLoss(node: NodeId): void {
+    super.afterDiskLoss(node);
+    // The node counts its own broadcasts as delivered and dropped.
+    const upTo = this.mirrorOf(node).origins[node]?.have.upTo ?? 0;
+    this.last.set(node, new Map([[node, upTo]]));
+    this.dropped.set(node, new Set(Array.from({ length: upTo }, (_, i) => i + 1)));
+  }
+
   atQuiescence(remaining: readonly NodeId[]): Violation | null {
     const { uniform } = this.options;
     const delivered = new Set<string>();

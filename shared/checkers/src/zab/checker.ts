@@ -119,7 +119,7 @@ export class ZabChecker extends LogChecker<ZabState, ZabMessage, ZabHistory> {
       const other = this.promised.get(name) ?? acceptedFrom;
       this.promised.set(name, acceptedFrom);
       evictOldest(this.promised, maxPromises);
-      if (other !== acceptedFrom)
+      if (other !== acceptedFrom && !this.lostDisks.has(node))
         return [
           'one-promise-per-epoch',
           `epoch ${acceptedEpoch} is promised to ${other} and ${acceptedFrom}`,

@@ -43,6 +43,8 @@ export type DiskContents = {
    * `provesSnapshots`.
    */
   readonly snapshot: { readonly index: Index; readonly meta: unknown; readonly digest?: string } | null;
+  /** True if a user has erased the disk in this run. An empty disk then does not mean that the cluster is new. */
+  readonly wasLost?: true;
 };
 
 /** The disk contents of a node that starts for the first time. */

@@ -282,4 +282,9 @@ export interface Process<State, Message, Options> {
    * check after every step.
    */
   leadershipStatus?(state: State): LeadershipStatus;
+  /**
+   * Returns the values to keep, besides the restart counter, when a user erases `disk`. They may only serve to keep the
+   * node's ids unique. `state` has not started yet.
+   */
+  retainAfterDiskLoss?(state: State, disk: DiskContents): DiskContents['values'];
 }

@@ -70,7 +70,8 @@ function handle(step: MultiPaxosStepContext, event: ProcessEvent<MultiPaxosMessa
       recoverMultiPaxosState(state, event.disk);
       applyChosenValues(step);
       // A server that has never promised a ballot has granted no lease.
-      if (state.options.fastElections && state.promised === 0) return resetElectionTimer(step, true);
+      if (state.options.fastElections && state.promised === 0 && !event.disk.wasLost)
+        return resetElectionTimer(step, true);
       blockElectionsForLeaseDuration(state, event.now, null);
       return resetElectionTimer(step);
     case 'deliver':

@@ -93,6 +93,9 @@ export function onAppendEntries(step: RaftStepContext, from: NodeId, message: Ap
   const { currentTerm: term } = state;
   const { prevLogIndex, entries, leaderCommit, round } = message;
   if (!acceptLeader(step, from)) return { code: 'second-leader', term };
+  // A rejection would only make the leader send the same entries again at once.
+  const contradiction = findCommittedConflict(state, message);
+  if (contradiction !== null) return contradiction;
   const conflict = findConflict(step, message);
   if (conflict !== null) {
     const rejection = { type: 'appendEntriesResponse', success: false, term, prevLogIndex } as const;
@@ -111,6 +114,24 @@ export function onAppendEntries(step: RaftStepContext, from: NodeId, message: Ap
   const response = { type: 'appendEntriesResponse', success: true, matchIndex, round, term } as const;
   sendWhenDurable(step, from, response, write);
   return reason;
+}
+
+/**
+ * Returns the reason to ignore a leader whose log differs from an entry that this node knows to be committed, or
+ * null. Only a fault outside Raft's model, such as a lost disk, produces such a leader.
+ */
+function findCommittedConflict(
+  state: RaftState,
+  { prevLogIndex, prevLogTerm, entries }: AppendEntries,
+): RaftReason | null {
+  if (hasDisabledRules(state)) return null;
+  const last = Math.min(state.commitIndex, prevLogIndex + entries.length);
+  for (let index = Math.max(prevLogIndex, state.log.offset, 1); index <= last; index++) {
+    const term = entries[index - prevLogIndex - 1]?.term ?? prevLogTerm;
+    const ownTerm = logs.requireTermAtIndex(state.log, index);
+    if (term !== ownTerm) return { code: 'committed-entry-kept', index, term, ownTerm };
+  }
+  return null;
 }
 
 /**

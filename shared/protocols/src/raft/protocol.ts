@@ -73,6 +73,7 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
   invariants: {
     ...raftManifest.invariants,
     // These notes are evidence of double votes, of a second leader and of stale reads.
+    contradictions: ['committed-entry-kept'],
     evidenceNotes: ['vote-granted', 'second-leader', unconfirmedReadTraceCode],
   },
 };

@@ -122,6 +122,11 @@ export const raftRules = {
         outcome: 'accepted',
         values: { index: 'number', term: 'number', ownTerm: 'number' },
       },
+      'committed-entry-kept': {
+        outcome: 'ignored',
+        values: { index: 'number', term: 'number', ownTerm: 'number' },
+        isListed: true,
+      },
     },
     events: ['note:log-truncated'],
   },

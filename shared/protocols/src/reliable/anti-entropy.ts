@@ -45,7 +45,8 @@ export function sendDigest(step: ReliableBroadcastStepContext, to: NodeId, asks:
   const holdings = Object.entries(step.state.origins).map(([name, { have }]) =>
     toOriginSequenceNumbers(name, have),
   );
-  send(step, to, { type: 'digest', holdings, asks });
+  const { erasedAfter } = step.state;
+  send(step, to, { type: 'digest', holdings, asks, ...(erasedAfter > 0 && { erasedAfter }) });
 }
 
 /**
@@ -70,9 +71,14 @@ export function onDigest(
   step: ReliableBroadcastStepContext,
   from: NodeId,
   peer: PeerState,
-  { holdings, asks }: DigestMessage,
+  { holdings, asks, erasedAfter = 0 }: DigestMessage,
 ): void {
   const { state } = step;
+  if (erasedAfter > peer.erasedAfter) {
+    for (const origin of Object.keys(peer.has)) delete peer.has[origin];
+    peer.erasedAfter = erasedAfter;
+    peer.isSynced = false;
+  }
   recordMessagesHeldByPeer(state, peer, holdings);
   if (asks) sendDigest(step, from, false);
   const isFirst = !peer.isSynced;

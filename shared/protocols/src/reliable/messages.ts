@@ -40,6 +40,8 @@ export type DigestMessage = {
   readonly type: 'digest';
   readonly holdings: readonly OriginSequenceNumbers[];
   readonly asks: boolean;
+  /** The sender's last incarnation before it lost its disk, if it has. A higher one voids its earlier acknowledgements. */
+  readonly erasedAfter?: number;
 };
 /**
  * A notice that lists broadcasts that the receiver lacks and the sender cannot supply, because it has evicted
@@ -97,7 +99,12 @@ export const parseMessage = createMessageParser<ReliableMessage>('reliable broad
   broadcast: v.strictObject({ type: v.literal('broadcast'), messages }),
   relay: v.strictObject({ type: v.literal('relay'), messages }),
   acknowledge: v.strictObject({ type: v.literal('acknowledge'), holdings }),
-  digest: v.strictObject({ type: v.literal('digest'), holdings, asks: v.boolean() }),
+  digest: v.strictObject({
+    type: v.literal('digest'),
+    holdings,
+    asks: v.boolean(),
+    erasedAfter: v.exactOptional(positiveIntegerSchema),
+  }),
   dropped: v.strictObject({ type: v.literal('dropped'), holdings }),
 });
 

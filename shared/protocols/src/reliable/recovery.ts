@@ -96,10 +96,30 @@ export function parsePersistedState(
   return { incarnation: readIncarnation({ values, log, ...rest }), origins, offset, entries };
 }
 
+/** Holds the last incarnation number before the node lost its disk. */
+const erasedAfterDiskKey = 'erased-after';
+
+/**
+ * Keeps the count of the node's own broadcasts, as if they had been compacted, because peers would discard a reused
+ * sequence number. It also marks the loss, so that peers send their messages again.
+ */
+export function retainAfterDiskLoss(
+  { self, options }: ReliableBroadcastState,
+  disk: DiskContents,
+): DiskContents['values'] {
+  const { incarnation, origins } = parsePersistedState(disk, options.uniform);
+  const own = { upTo: getOwnProperty(origins, self)?.have.upTo ?? 0, ahead: [] };
+  return {
+    [compactedSummaryDiskKey]: [{ origin: self, have: own, delivered: own, missed: 0 }],
+    [erasedAfterDiskKey]: incarnation,
+  };
+}
+
 /** Restores a restarted node's stored and delivered messages from its disk. */
 export function recoverFromDisk(state: ReliableBroadcastState, disk: DiskContents): void {
   const { incarnation, origins, offset, entries } = parsePersistedState(disk, state.options.uniform);
   state.incarnation = incarnation;
+  state.erasedAfter = v.parse(nonNegativeIntegerSchema, disk.values[erasedAfterDiskKey] ?? 0);
   Object.assign(state.origins, origins);
   evictOriginsIfFull(state);
   state.offset = offset;

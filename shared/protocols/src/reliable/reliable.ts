@@ -36,7 +36,7 @@ import {
 import type { ReliableMessage } from './messages.js';
 import { summariseStateForDisplay } from './observe.js';
 import type { ReliableBroadcastOptions } from './options.js';
-import { getRecoveredDeliveries, recoverFromDisk } from './recovery.js';
+import { getRecoveredDeliveries, recoverFromDisk, retainAfterDiskLoss } from './recovery.js';
 import { createState, getOwnProperty, isSuspected, type ReliableBroadcastState } from './state.js';
 import { getOrCreatePeerState, type ReliableBroadcastStepContext, recordDiskOp } from './step.js';
 
@@ -51,6 +51,7 @@ export const reliableBroadcastServer: Process<
   create: createState,
   step,
   observe: summariseStateForDisplay,
+  retainAfterDiskLoss,
 };
 
 function step(

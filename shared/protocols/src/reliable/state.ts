@@ -48,6 +48,8 @@ export type PeerState = {
   isUp: boolean;
   /** True once the peer has sent a digest since the link came up. */
   isSynced: boolean;
+  /** The highest `erasedAfter` in the peer's digests. */
+  erasedAfter: number;
   readonly has: { [origin: NodeId]: SequenceNumberSet };
   /** The messages that this node lacks and that the peer last reported it cannot supply. */
   readonly dropped: { [origin: NodeId]: SequenceNumberSet };
@@ -78,6 +80,8 @@ export type ReliableBroadcastState = {
   readonly voters: readonly NodeId[];
   readonly options: ReliableBroadcastOptions;
   incarnation: number;
+  /** The last incarnation before this node lost its disk, or 0 if it never has. */
+  erasedAfter: number;
   lastSequence: number;
   /** The log, including entries still being written. The first entry has index `offset` + 1. */
   readonly entries: LogEntry[];
@@ -120,6 +124,7 @@ export function createState({
     voters,
     options,
     incarnation: 0,
+    erasedAfter: 0,
     lastSequence: 0,
     entries: [],
     offset: 0,
@@ -143,6 +148,7 @@ export function createPeerState(): PeerState {
   return {
     isUp: false,
     isSynced: false,
+    erasedAfter: 0,
     has: {},
     dropped: {},
     cursor: 0,

@@ -2,6 +2,7 @@ import { respondWithRetryToAllPending } from '../common/client/index.js';
 import {
   addTraceNote,
   compareIds,
+  type DiskContents,
   isRuleDisabled,
   majority,
   mayAdoptPeerCounter,
@@ -37,10 +38,11 @@ const maxBackoffDoublings = 3;
  * Starts a server, which normally looks for a leader. In a new cluster every history is empty and no epoch has been
  * promised, so with `fastElections` each voter acts as if the first voter had already proposed epoch 1.
  */
-export function startServer(step: ZabStepContext): ZabReason {
+export function startServer(step: ZabStepContext, { wasLost }: DiskContents): ZabReason {
   const { self, voters, options, epochs } = step.state;
   const [first = self] = voters;
-  if (!options.fastElections || epochs.acceptedEpoch > 0) return lookForLeader(step, { code: 'started' });
+  if (!options.fastElections || epochs.acceptedEpoch > 0 || wasLost)
+    return lookForLeader(step, { code: 'started' });
   if (self === first) becomeProspectiveLeader(step, true);
   else becomeFollower(step, first, true);
   return { code: 'first-epoch', leader: first };

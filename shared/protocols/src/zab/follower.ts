@@ -131,14 +131,10 @@ export function onSynchronize(step: ZabStepContext, role: FollowingRole, message
   const zxids = { last: formatZxid(lastZxid(history)), keep: formatZxid(keep) };
   const held = getZxidAtIndex(history, index);
   const isHeld = held !== null && compareZxids(held, keep) === 0;
-  if (hasDisabledRules(state)) {
-    // The histories may have diverged before `keep`, which ZAB cannot repair.
-    if (!isHeld) return { code: 'history-diverged', keep: zxids.keep };
-    state.commitIndex = Math.min(state.commitIndex, index);
-  }
-  // Only a Byzantine leader or a safety bug can fail these assertions. The follower halts so as not to hide it.
-  assert(isHeld, 'the zxid to keep is in the follower’s history');
-  assert(index >= state.commitIndex, 'a committed transaction is never truncated');
+  // ZAB can repair neither case. Each takes a disabled rule or a fault outside its model, such as a lost disk.
+  if (!isHeld) return { code: 'history-diverged', keep: zxids.keep };
+  if (hasDisabledRules(state)) state.commitIndex = Math.min(state.commitIndex, index);
+  if (index < state.commitIndex) return { code: 'committed-transaction-kept', keep: zxids.keep };
   const hasExtra = index < lastIndex(history);
   if (hasExtra) {
     const data = { from: index + 1, to: lastIndex(history), after: zxids.keep, last: zxids.last };

@@ -58,6 +58,7 @@ export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
   invariants: {
     ...zabManifest.invariants,
     hasFifoClientOrder: true,
+    contradictions: ['history-diverged', 'committed-transaction-kept'],
     evidenceNotes: ['epoch-promised'],
   },
 };

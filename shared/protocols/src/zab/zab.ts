@@ -81,7 +81,7 @@ function handle(step: ZabStepContext, event: ProcessEvent<ZabMessage>): void {
   switch (event.type) {
     case 'start':
       recoverFromDisk(state, event.disk);
-      return explain(step, startServer(step));
+      return explain(step, startServer(step, event.disk));
     case 'deliver':
       // Ignore a SNAP message that arrives without snapshot data.
       if (event.message.type === 'snap' && event.snapshot === undefined) return;

@@ -1,6 +1,7 @@
 import {
   assert,
   clientInstanceName,
+  type DiskContents,
   type Effect,
   type InstanceName,
   isDeliveredBroadcast,
@@ -158,7 +159,9 @@ export class Instance implements Stepper {
       if (this.startsCrashed && this.running) node.runtime.crashInitially(spec.run);
     };
     const { disk } = node.options.ports;
-    if (diskLosses > 0) openAfterDiskLoss(disk, this.area, diskLosses, onOpen, fail);
+    const retain = (lost: DiskContents) => this.process.retainAfterDiskLoss?.(this.state, lost);
+    if (diskLosses > 0)
+      openAfterDiskLoss(disk, this.area, { count: diskLosses, retain, onWriteError: fail }, onOpen);
     else if (situation === undefined || line === undefined) disk.open(this.area, onOpen);
     else openWithInitialState(disk, this.area, () => listInitialWrites(situation, voters, node.self), onOpen);
   }
@@ -173,11 +176,12 @@ export class Instance implements Stepper {
     );
     if (contents.snapshot !== null) this.store.recover(contents.snapshot);
     const hasState = contents.log.length > 0 || contents.values.size > 0 || contents.snapshot !== null;
+    const wasLost = (spec.diskLosses ?? 0) > 0;
     // The typed state is where the run begins, so the screens must not tell of a restart.
-    const isDiskLost = isFresh && (spec.diskLosses ?? 0) > 0;
+    const isDiskLost = isFresh && wasLost;
     this.trace({ type: 'started', recovered: hasState && !isFresh, ...(isDiskLost && { isDiskLost }) });
     if (contents.snapshot !== null) this.store.traceRestored(contents.snapshot.index);
-    this.loop.start({ type: 'start', disk }, started);
+    this.loop.start({ type: 'start', disk: wasLost ? { ...disk, wasLost } : disk }, started);
     if (node.tracing && this.running && this.name === serverInstanceName) tracer.reportDisk(disk);
   }
 

@@ -2,6 +2,8 @@ import {
   type Effect,
   type Invariant,
   type InvariantChecker,
+  listDisabledRules,
+  listReasons,
   type NodeId,
   type ProcessEvent,
   serverInstanceName,
@@ -114,11 +116,22 @@ export class InvariantMonitor {
       this.checker.afterStep(node, state, event, effects) ??
         (this.byzantine.has(node) ? null : this.digests.check(node, event)),
     );
+    if (event.type === 'deliver') this.report(this.findContradiction(node, effects));
     if (this.reads === null) return;
     this.report(
       this.reads.afterStep(node, event, effects) ??
         this.reads.checkLeases(node, this.options.nodes(), this.states),
     );
+  }
+
+  /** Returns a violation if a node has met a contradiction that neither a lost disk nor a changed rule explains. */
+  private findContradiction(node: NodeId, effects: readonly Effect<unknown>[]): Violation | null {
+    const { protocol, protocolOptions } = this.options;
+    const { contradictions } = protocol.invariants;
+    if (contradictions === undefined || this.lostDisks.size > 0) return null;
+    const found = listReasons(effects).find(({ code }) => contradictions.includes(code));
+    if (found === undefined || listDisabledRules(protocolOptions).length > 0) return null;
+    return { invariant: 'node-assertion', node, reason: `it met a contradiction: ${JSON.stringify(found)}` };
   }
 
   afterCrash(node: NodeId): void {

@@ -176,6 +176,8 @@ const oracle: Omit<
     step.message.entries.length === 0 &&
     answerOf(step) === true &&
     step.effects.some(({ type }) => type === 'setTimer'),
+  'committed-entry-kept': ({ index, term, ownTerm }, { before }) =>
+    index <= before.commitIndex && term !== ownTerm && getTermAtIndex(before.log, index) === ownTerm,
   'second-leader': ({ term }, step) =>
     term === termOf(step) && step.after.role.name === 'leader' && keepsLog(step),
   'entry-missing': ({ prevLogIndex, ownLastIndex }, step) =>
@@ -328,6 +330,7 @@ test('every delivered message has a reason, which is the branch that the code to
   // Random faults seldom reach these. The protocol's unit tests cover their branches.
   const rare = [
     'second-leader',
+    'committed-entry-kept',
     'mismatch-unchecked',
     'older-term-committed',
     'snapshot-stale',

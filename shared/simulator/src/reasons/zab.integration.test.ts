@@ -308,6 +308,11 @@ const oracle: Omit<
     keep === show(step.message.keep) &&
     keep !== zxidAt(step.before, step.message.index) &&
     keepsState(step),
+  'committed-transaction-kept': ({ keep }, step) =>
+    is(step.message, 'synchronize') &&
+    keep === show(step.message.keep) &&
+    step.message.index < step.before.commitIndex &&
+    keepsState(step),
   'not-synchronized': (_, step) =>
     isFromLeader(step) && asFollowing(step.after)?.phase === 'discovery' && keepsState(step),
   'history-incomplete': ({ index, ownIndex }, step) =>
@@ -442,6 +447,7 @@ const rare = [
   'own-promise-unsaved',
   'history-changed',
   'history-diverged',
+  'committed-transaction-kept',
   'zxid-out-of-order',
   'snapshot-stale',
   'busy-with-snapshot',

@@ -15,7 +15,11 @@ import type { NamedLogs } from './group-logs.js';
 const maxSpoken = 16;
 
 /** Draws one group's logs. A report has no commands for a log's entries, so these take their terms' colours. */
-export function LogsView({ logs: { protocol, rows: given, rules } }: { readonly logs: NamedLogs }) {
+export function LogsView({
+  logs: { protocol, rows: given, rules, lostDisks },
+}: {
+  readonly logs: NamedLogs;
+}) {
   const rows = given.map(({ name, isLeader, isDown, state }) => ({
     ...(state === null ? unknownLog : toLog(state, protocol)),
     name: `${isLeader ? '♛ ' : ''}${containDirection(name)}`,
@@ -35,7 +39,7 @@ export function LogsView({ logs: { protocol, rows: given, rules } }: { readonly 
   // Directly in a card, the panel would stretch to the height of the tallest card.
   return (
     <div>
-      <RulesNotice rules={rules} />
+      <RulesNotice rules={rules} lostDisks={lostDisks} />
       <PanelView panel={panel} description={describeLogRows(spoken, first)} />
     </div>
   );

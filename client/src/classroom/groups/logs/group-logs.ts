@@ -2,7 +2,7 @@ import { CounterSchema, maxVoters } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import type { Situation } from '@quorate/runtime/situation';
 import * as v from 'valibot';
-import { ChangedRulesSchema } from '../../../api/majorities.js';
+import { ChangedRulesSchema, LostDisksSchema } from '../../../api/majorities.js';
 import { ReportedStateSchema, ReportedVoterSchema } from '../../../api/reported-nodes.js';
 import type { GroupReport } from '../../../api/types.js';
 import { getProtocolName, getProtocolView } from '../../../protocols/registry.js';
@@ -10,7 +10,12 @@ import { redact } from '../../../ui/redaction/redact.js';
 import { recordText } from '../../record/text.js';
 import { groupStatusText } from '../text.js';
 
-const runFields = { protocol: v.string(), epoch: CounterSchema, rules: v.exactOptional(ChangedRulesSchema) };
+const runFields = {
+  protocol: v.string(),
+  epoch: CounterSchema,
+  rules: v.exactOptional(ChangedRulesSchema),
+  lostDisks: v.exactOptional(LostDisksSchema),
+};
 
 /** The logs of a group's free cluster. Members appear only as ids, so the class record can store it. */
 export const GroupLogsSchema = v.object({
@@ -40,15 +45,24 @@ export type NamedLogs = v.InferOutput<typeof NamedLogsSchema>;
 /** Returns the logs in a report, or null if it has no node's state. */
 export function readGroupLogs(report: GroupReport | null): GroupLogs | null {
   if (!report?.run?.logs?.some(({ state }) => state !== null)) return null;
-  const { protocol, epoch, leader, logs, decided, rules } = report.run;
+  const { protocol, epoch, leader, logs, decided, rules, lostDisks } = report.run;
   const spares = report.spares.map(({ id, name }) => ({ id, name }));
   const commands = logs.some(({ state }) => state?.kind === 'log') ? [...decided] : [];
-  return { protocol, epoch, leader, voters: [...logs], spares, commands, ...(rules && { rules }) };
+  return {
+    protocol,
+    epoch,
+    leader,
+    voters: [...logs],
+    spares,
+    commands,
+    ...(rules && { rules }),
+    ...(lostDisks && { lostDisks }),
+  };
 }
 
 /** Names each voter after its line of the situation, or else as its group has seen it. */
 export function nameLogs(
-  { protocol, epoch, leader, voters, spares, rules }: GroupLogs,
+  { protocol, epoch, leader, voters, spares, rules, lostDisks }: GroupLogs,
   situation: Situation | undefined,
   findMemberName: (id: string) => string | undefined,
 ): NamedLogs {
@@ -64,7 +78,7 @@ export function nameLogs(
       isDown,
       state,
     }));
-  return { protocol, epoch, rows, ...(rules && { rules }) };
+  return { protocol, epoch, rows, ...(rules && { rules }), ...(lostDisks && { lostDisks }) };
 }
 
 /** Says who leads or which value is chosen. `mayQuote` accepts the values that the sentence may contain. */

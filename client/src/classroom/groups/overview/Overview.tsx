@@ -184,7 +184,7 @@ function GroupRow({
       <div class="group-status">
         <p>{status.headline}</p> {status.detail !== '' && <p>{status.detail}</p>}{' '}
         {status.remedy !== undefined && <p>→ {status.remedy}</p>}
-        {logs === null && <RulesNotice rules={report?.run?.rules} />}
+        {logs === null && <RulesNotice rules={report?.run?.rules} lostDisks={report?.run?.lostDisks} />}
       </div>
     </li>
   );

@@ -1,7 +1,7 @@
 import type { GroupInfo } from '../../../api/types.js';
 import type { RoomSignals } from '../../../room/index.js';
 import { stripMarkup } from '../../../ui/text/sentence.js';
-import { describeRules } from '../../../workbench/rules/describe-rules.js';
+import { describeLostDisks, describeRules } from '../../../workbench/rules/describe-rules.js';
 import { type ClassInfo, findOrAppend, followRoom, omitLogs, updateRecord } from '../../record/record.js';
 import { describeActivity, getAssignedSituation } from '../activity.js';
 import { describeLogs, type GroupLogs, nameLogs, readGroupLogs } from '../logs/group-logs.js';
@@ -29,7 +29,11 @@ function readClusters({ code, groupWork }: ClassInfo, groups: readonly GroupInfo
     const nameless = nameLogs({ ...logs, spares: [] }, situation, () => undefined);
     const isAtStart = situation !== undefined && report?.run?.paused === true && !hasResult(logs);
     const result = stripMarkup(describeLogs(nameless, isTyped));
-    const outcome = logs.rules ? `${result} · ${describeRules(logs.rules).text}` : result;
+    const notes = [
+      logs.rules && describeRules(logs.rules),
+      logs.lostDisks && describeLostDisks(logs.lostDisks),
+    ];
+    const outcome = [result, ...notes.flatMap((note) => note?.text ?? [])].join(' · ');
     return { group, outcome, logs: encoded, isAtStart };
   });
   if (clusters.length === 0) return null;

@@ -3,7 +3,7 @@ import { maxCommandTextLength, maxRecentCommands } from '@quorate/runtime/trace'
 import { NodeIdSchema } from '@quorate/runtime/wire';
 import * as v from 'valibot';
 import { maxPictureLength } from '../../../api/limits.js';
-import { ChangedRulesSchema } from '../../../api/majorities.js';
+import { ChangedRulesSchema, LostDisksSchema } from '../../../api/majorities.js';
 import { ReportedVoterSchema } from '../../../api/reported-nodes.js';
 import { maxGroupMembers, maxGroups } from '../../../api/seating.js';
 import type { GroupReport } from '../../../api/types.js';
@@ -38,6 +38,7 @@ export const GroupReportSchema: v.GenericSchema<unknown, GroupReport> = v.object
         .entries,
       quorum: v.optional(CounterSchema, 0),
       rules: v.exactOptional(ChangedRulesSchema),
+      lostDisks: v.exactOptional(LostDisksSchema),
       leader: v.nullable(NodeIdSchema),
       epoch: CounterSchema,
       isElecting: v.boolean(),

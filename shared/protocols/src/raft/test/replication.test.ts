@@ -87,7 +87,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
     expect(getSentMessages(server.deliver('b', append(4, 4, 4, [4])))).toEqual([
       { to: 'b', message: makeAppendRejection(4, 4, 2, 3) },
     ]);
-    expect(getSentMessages(server.deliver('b', append(4, 2, 9, [])))).toEqual([
+    expect(getSentMessages(server.deliver('b', append(4, 2, 2, [])))).toEqual([
       { to: 'b', message: accepted(4, 2) },
     ]);
   });
@@ -154,10 +154,14 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
     ]);
   });
 
-  it('throws instead of truncating a committed entry', () => {
+  it('ignores a leader that contradicts a committed entry', () => {
     const server = createServer({ currentTerm: 4, terms: [1, 2, 2] });
     server.deliver('b', append(4, 2, 2, [], 2));
-    expect(() => server.deliver('b', append(4, 1, 1, [3]))).toThrow('a committed entry is never truncated');
+    for (const message of [append(4, 1, 1, [3]), append(4, 2, 1, [1])]) {
+      expect(server.deliver('b', message)).toEqual([electionTimer]);
+      expect(server.reasons).toMatchObject([{ code: 'committed-entry-kept', index: 2, ownTerm: 2 }]);
+    }
+    expect(lastIndex(server.state.log)).toBe(3);
   });
 
   it('does not truncate newer entries when a delayed, shorter AppendEntries arrives', () => {

@@ -80,11 +80,15 @@ describe('a follower in the synchronization phase', () => {
   });
 
   test.each([
-    ['names a different zxid at the index', { keep: zxid(1, 9) }, 'zxid to keep'],
-    ['names an index beyond the history', { index: 9 }, 'zxid to keep'],
-    ['would drop a committed transaction', { keep: initialZxid, index: 0 }, 'never truncated'],
-  ])('throws on a TRUNC that %s', (_what, change, reason) => {
-    expect(() => withThree().deliver('b', { ...truncate, ...change })).toThrow(reason);
+    ['names a different zxid at the index', { keep: zxid(1, 9) }, 'history-diverged'],
+    ['names an index beyond the history', { index: 9 }, 'history-diverged'],
+    ['would drop a committed transaction', { keep: initialZxid, index: 0 }, 'committed-transaction-kept'],
+  ])('ignores a TRUNC that %s', (_what, change, code) => {
+    const a = withThree();
+    const before = lastIndex(a.state.history);
+    a.deliver('b', { ...truncate, ...change });
+    expect(a.reasons).toMatchObject([{ code }]);
+    expect(lastIndex(a.state.history)).toBe(before);
   });
 
   test('does not get truncated transactions back after a restart', () => {
