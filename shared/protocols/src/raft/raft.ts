@@ -89,7 +89,7 @@ function handle(step: RaftStepContext, event: ProcessEvent<RaftMessage>): void {
       recoverRaftState(state, event.disk);
       // A situation may have put a vote on the disk. The node keeps to it, but only until it restarts.
       if (state.votedFor !== null && isRuleDisabled(state, 'save-vote')) persistHardState(step);
-      return resetElectionTimer(step, state.currentTerm === 0);
+      return resetElectionTimer(step, state.currentTerm === 0 && !event.disk.wasLost);
     case 'deliver':
       // Ignore an InstallSnapshot message that arrives without snapshot data.
       if (event.message.type === 'installSnapshot' && event.snapshot === undefined) return;

@@ -51,7 +51,7 @@ test('a lost disk stays lost and announced through a reload, and until the next 
 });
 
 test('no table can erase another table’s disk, and the teacher learns of a table’s own', async () => {
-  const sim = createSimulatedRoom(7);
+  const sim = createSimulatedRoom(7, 1, { isFast: true });
   await startGroups(sim, 3);
   const [[one, mate] = [], [other] = []] = listGroupTabs(sim);
   if (one === undefined || mate === undefined || other === undefined) return expect.fail('too few tabs');
@@ -70,7 +70,7 @@ test('no table can erase another table’s disk, and the teacher learns of a tab
 });
 
 test('a student needs the same permission as for a restart', async () => {
-  const sim = createSimulatedRoom(3);
+  const sim = createSimulatedRoom(3, 1, { isFast: true });
   const [host, student] = [sim.host, sim.tab(1)];
   await sim.waitFor(host.quorate.start({ protocol: 'reliable' }));
   sim.advanceUntil(() => student.quorate.status().running);
