@@ -137,7 +137,7 @@ test('a lost disk is on the timeline, and is named as the cause of a lost entry'
   await act(requireControl(stores.cluster).submit(idOf('Ada'), { op: 'put', path: '/x', value: 'tea' }));
   await act(quorate.restart(idOf('Kim'), { emptyDisk: true }));
   expect(readTimeline(stores).at(-1)).toBe('Kim restarted with an empty disk.');
-  expect(readHeadline(stores)).toMatch(/^Kim has lost its disk/);
+  expect(readHeadline(stores)).toMatch(/^Your node has lost its disk/);
   expect(readReason()).toBe('A lost disk is outside Raft’s fault model.');
   expect(quorate.safety()?.invariants.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
 
