@@ -1,7 +1,6 @@
-import { type BrowserContext, expect, type Page } from '@playwright/test';
+import { type BrowserContext, expect } from '@playwright/test';
 import { getSolution, splitVotes as pick } from '../../client/testing/labs/solutions.js';
 import { test } from '../support/live.js';
-import { chooseFromTopBarMenu } from '../support/screens/controls.js';
 import { decideByHand, LabTabs, openLab } from '../support/screens/labs.js';
 import { getItemOrThrow, openTab, type Tab } from '../support/tabs.js';
 
@@ -22,13 +21,6 @@ test.afterEach(() => Promise.all(phones.splice(0).map((phone) => phone.close()))
 async function playRounds(group: LabTabs, ...rounds: readonly number[]): Promise<void> {
   for (const round of rounds)
     expect(await group.playRound(getSolution('break-pbft', round))).toBe(verdicts[round - 1]);
-}
-
-/** On a page that plays both colluders, chooses pizza for one correct replica and tea for the other. */
-async function splitVotes(page: Page, phase: string): Promise<void> {
-  await expect(page.getByRole('heading', { name: new RegExp(`^${phase} from`) }).first()).toBeVisible();
-  for (const [i, row] of (await page.getByRole('group', { name: /^To / }).all()).entries())
-    await row.getByRole('button', { name: i % 2 === 0 ? 'pizza' : 'tea' }).click();
 }
 
 test('a student secretly plays a Byzantine replica, and cannot violate agreement', async ({
@@ -124,21 +116,29 @@ test('three groups finish Break PBFT at their own pace while the teacher presses
   await expect(teacher.locator('.group-row')).toContainText(['Finished', 'Finished', 'Finished']);
 });
 
-test('two replicas that are played by hand violate agreement in the playground @full', async ({
+test('one phone chooses the messages of two replicas in the playground, and reads why agreement broke', async ({
   page,
   server,
 }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto(`${server.url}/playground/?tabs=4`);
-  await page.waitForFunction(() => window.quorate !== undefined);
-  await page.evaluate(() => window.quorate.start({ protocol: 'pbft' }));
-  await chooseFromTopBarMenu(page, 'Play a Byzantine node…');
-  await page.getByRole('button', { name: 'Play both' }).click();
-  for (const phase of ['PRE-PREPARE', 'PREPARE', 'COMMIT']) {
-    await splitVotes(page, phase);
-    await page.getByRole('button', { name: `Send all ${phase}s` }).click();
+  await page.goto(`${server.url}/playground/?tabs=4&protocol=pbft`);
+  const panel = page.getByRole('region', { name: 'Choose the messages' });
+  const press = (name: string) => panel.getByRole('button', { name, exact: true }).click();
+  await page.getByRole('region', { name: 'Actions' }).getByText('Byzantine', { exact: true }).click();
+  await page.getByRole('button', { name: /^Choose my messages/ }).click();
+  await page.evaluate(async () => {
+    const { byzantine, speed, status } = window.quorate;
+    await byzantine.play(status().voters[1] ?? '', { slot: null, choices: [], holdsAll: true });
+    await speed.set(1 / 5);
+  });
+  await press('Submit pizza and tea');
+  await panel.getByRole('group').last().getByRole('button', { name: 'tea' }).click();
+  await press('Send');
+  await expect(panel).toContainText('accepted tea');
+  for (const title of [/is a backup/, /gets your COMMIT/, /’s.* COMMIT/]) {
+    await expect(page.getByRole('heading', { name: title })).toBeVisible();
+    await press('Send');
   }
-  await expect(page.getByRole('row', { name: 'Executed pizza tea' })).toBeVisible();
+  await expect(panel).toContainText('may share only 2 nodes, and 2 are Byzantine');
   await expect(page.getByText('Agreement violated').first()).toBeVisible();
 });
 

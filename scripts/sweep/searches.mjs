@@ -35,7 +35,7 @@ export const searchDescriptions = {
 };
 
 const finiteSearches = ['mutants', 'byzantine', 'corpus'];
-const byzantineTest = 'client/src/course/pbft/contested-slot.sweep.test.ts';
+const byzantineTest = 'client/src/course/pbft/break-pbft/slot/contested-slot.sweep.test.ts';
 const labsTest = 'client/testing/lab-fuzzer/lab-fuzzer.sweep.test.ts';
 const tablesTest = 'client/testing/table-fuzzer/table-fuzzer.sweep.test.ts';
 const lessonsTest = 'client/testing/lesson-fuzzer/lesson-fuzzer.sweep.test.ts';

@@ -20,7 +20,6 @@ import { situations } from '../workbench/situation/feature.js';
 import { playground } from './playground/feature.js';
 import { privacy } from './privacy/feature.js';
 import { runScreensFeature } from './room-screens.js';
-import { scriptedFaults } from './scripted-faults/feature.js';
 
 setCurriculum(curriculum);
 
@@ -33,7 +32,6 @@ export const allFeatures: readonly Feature[] = [
   rules,
   recordings,
   byzantine,
-  scriptedFaults,
   playground,
   raftExtensions,
   programs,

@@ -48,7 +48,11 @@ export function ClusterView({ sentence, actions = <ActionBar />, onSelect }: Pro
     <main class="cluster-view" data-columns={isLarge ? 2 : 1} style={style}>
       <header>
         <div class="cluster-caption">
-          {sentence ?? <Headline />}
+          {sentence ?? (
+            <Slot name="sentence">
+              <Headline />
+            </Slot>
+          )}
           <NoticeArea />
         </div>
         {!isLarge && <SoFarButton />}

@@ -58,6 +58,8 @@ type SlotProps = {
   /** Extra options shown below the lobby's protocol selector. */
   startOptions: NoProps;
 
+  /** Replaces the sentence of the cluster screen. */
+  sentence: NoProps;
   /** Inline content after a reason that is about a lie or a violation. */
   afterLie: NoProps;
   /** Controls beside the sentence of the cluster screen. */

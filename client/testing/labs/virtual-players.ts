@@ -7,7 +7,7 @@ import { listDecided } from '../../src/activities/lab/round-parts.js';
 import type { LabProgress } from '../../src/api/labs.js';
 import { requireControl } from '../../src/cluster/cluster.js';
 import { createLinkCutFaults } from '../../src/cluster/state/faults/partition-faults.js';
-import { listKnownPlayers } from '../../src/workbench/byzantine/manual/ChoiceForm.js';
+import { listKnownPlayers } from '../../src/workbench/byzantine/manual/players.js';
 import type { HandOptions, LabPlayers, RoundScript } from './players.js';
 
 const thinkingMs = 1_000;

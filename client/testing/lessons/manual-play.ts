@@ -4,19 +4,42 @@ import { takeNodes, without } from '../../src/activities/stage/nodes.js';
 import { Stage } from '../../src/activities/stage/stage.js';
 import { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
 import { findCorrectVote } from '../../src/course/pbft/break-pbft/correct-replica.js';
-import { startContestedSlot } from '../../src/course/pbft/contested-slot.js';
-import { listExecutedCommands, listViolatedInvariants } from '../../src/course/pbft/queries.js';
-import { releasePhase } from '../../src/workbench/byzantine/manual/phases.js';
+import { startContestedSlot } from '../../src/course/pbft/break-pbft/slot/contested-slot.js';
+import { releasePhase } from '../../src/course/pbft/break-pbft/slot/phases.js';
 import {
   findRequest,
-  listOfferedChoices,
-  type RequestChoice,
+  listSenders,
+  type RequestIndex,
   readSlotHistory,
+  requestIndexes,
   violatesAgreement,
-} from '../../src/workbench/byzantine/manual/slot-messages.js';
+} from '../../src/course/pbft/break-pbft/slot/slot-messages.js';
+import { listExecutedCommands, listViolatedInvariants } from '../../src/course/pbft/queries.js';
 import { createExampleNodes } from '../../src/workbench/setup/example-nodes.js';
 
-/** Returns every decision that the screen offers to the players, in the order of phases, players and recipients. */
+type RequestChoice = {
+  readonly phase: ManualPhase;
+  readonly to: string;
+  readonly request: RequestIndex | null;
+};
+
+/** Returns a player's decisions in a phase: for each correct replica, the alternatives from which to choose one. */
+export function listOfferedChoices(
+  replicas: readonly string[],
+  players: readonly string[],
+  player: string,
+  phase: ManualPhase,
+): readonly { readonly to: string; readonly alternatives: readonly RequestChoice[] }[] {
+  if (!listSenders(replicas, phase).includes(player)) return [];
+  return replicas
+    .filter((to) => !players.includes(to))
+    .map((to) => ({
+      to,
+      alternatives: [...requestIndexes, null].map((request) => ({ phase, to, request })),
+    }));
+}
+
+/** Returns every decision of the players, in the order of phases, players and recipients. */
 export function listDecisions(replicas: readonly string[], players: readonly string[]) {
   return manualPhases.flatMap((phase) =>
     players.flatMap((player) =>
@@ -41,9 +64,9 @@ export async function playByHand(positions: readonly number[], combination: stri
   const players = replicas.filter((_, i) => positions.includes(i));
   const slot = await startContestedSlot(stage, replicas, players, { isSecret: true });
   const chosen = listDecisions(replicas, players).flatMap(
-    ({ player, phase, alternatives }, i): [string, RequestChoice & { phase: ManualPhase }][] => {
+    ({ player, alternatives }, i): [string, RequestChoice][] => {
       const choice = alternatives[Number(combination[i])];
-      return choice === undefined ? [] : [[player, { ...choice, phase }]];
+      return choice === undefined ? [] : [[player, choice]];
     },
   );
   for (const phase of manualPhases) {

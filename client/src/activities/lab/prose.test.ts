@@ -1,11 +1,11 @@
 import { afterEach, expect, it, onTestFinished } from 'vitest';
 import { labs } from '../../course/curriculum.js';
 import { breakPbft } from '../../course/pbft/break-pbft/lab.js';
+import { formatRequest } from '../../course/pbft/break-pbft/slot/SlotTables.js';
 import { taskText as pbftText } from '../../course/pbft/break-pbft/task-text.js';
 import { taskText } from '../../course/raft/crash-raft/by-hand.js';
 import { reserveValueTones } from '../../figure/value-tone.js';
 import { setLanguage } from '../../ui/text/language.js';
-import { formatRequest } from '../../workbench/byzantine/manual/SlotTables.js';
 import { defineRoundText } from './prose.js';
 
 afterEach(() => setLanguage('en'));

@@ -2,18 +2,15 @@ import { isSecrecyHold } from '@quorate/runtime';
 import { manualPhases } from '@quorate/runtime/faults';
 import { expect, test } from 'vitest';
 import { createRoomStage } from '../../../testing/dev/room-stage.js';
+import { listOfferedChoices } from '../../../testing/lessons/manual-play.js';
 import { startGroups } from '../../../testing/simulated-room/groups.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../../testing/simulated-room/virtual-tab.js';
 import { takeNodes } from '../../activities/stage/nodes.js';
-import { startContestedSlot } from '../../course/pbft/contested-slot.js';
+import { startContestedSlot } from '../../course/pbft/break-pbft/slot/contested-slot.js';
+import { releasePhase } from '../../course/pbft/break-pbft/slot/phases.js';
+import { findRequest, readSlotHistory } from '../../course/pbft/break-pbft/slot/slot-messages.js';
 import { sendNodeCommand } from '../../room/api/async-commands.js';
-import { releasePhase } from '../../workbench/byzantine/manual/phases.js';
-import {
-  findRequest,
-  listOfferedChoices,
-  readSlotHistory,
-} from '../../workbench/byzantine/manual/slot-messages.js';
 
 /** Deals secret roles in a group of tabs 1 to 5. Tab 1 is the primary, tab 2 deals, and tab 5 is a client. */
 async function dealRoles(...positions: readonly number[]) {

@@ -3,7 +3,7 @@ import { takeNodes, without } from '../../activities/stage/nodes.js';
 import type { Hold, Stage } from '../../activities/stage/stage.js';
 import { closeUpSpeed, watchingSpeed } from '../../activities/stage/start.js';
 import { exampleValues } from '../../ui/text/example-values.js';
-import type { RequestIndex } from '../../workbench/byzantine/manual/slot-messages.js';
+import type { RequestIndex } from './break-pbft/slot/slot-messages.js';
 import { findQueuedDigest, findSlot, listExecutedCommands } from './queries.js';
 import { phaseMs, runPrePreparePhase, startPbft } from './set-up.js';
 

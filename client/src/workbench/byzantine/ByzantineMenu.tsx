@@ -8,7 +8,7 @@ import { ActionButton } from '../actions/action.js';
 import { useStores } from '../stores/index.js';
 import { canManageRoom } from '../stores/room.js';
 import { byzantineStateText } from '../text.js';
-import { adoptStrategy, followProtocol, listBehaviours, revealNode } from './actions.js';
+import { adoptStrategy, chooseMessages, followProtocol, listBehaviours, revealNode } from './actions.js';
 import { byzantineText } from './text.js';
 import './byzantine.css';
 
@@ -69,6 +69,13 @@ function Behaviours({
       <ActionButton action={followProtocol(member.id)} />
       <ActionButton action={revealNode(member.id)} />
       <hr />
+      {!isSecret && (
+        <ActionButton action={chooseMessages(member.id)}>
+          <span class="strategy">
+            <strong>{text.choose[member.isSelf ? 'own' : 'other']}</strong> <small>{text.choose.text}</small>
+          </span>
+        </ActionButton>
+      )}
       {strategies.map(renderStrategy)}
     </>
   );

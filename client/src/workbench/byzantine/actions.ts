@@ -1,11 +1,12 @@
 import type { ByzantineStrategy } from '@quorate/runtime/faults';
 import type { ByzantineNodeInfo } from '../../api/types.js';
-import { canControl } from '../../cluster/cluster.js';
+import { canControl, toleratesByzantine } from '../../cluster/cluster.js';
 import type { Member } from '../../cluster/state/membership/member.js';
 import { type Action, controlRun } from '../actions/action.js';
 import type { Stores } from '../stores/index.js';
-import { canActAsAnyNode, canManageRoom, getRoomInfo } from '../stores/room.js';
+import { canActAsAnyNode, canManageRoom, getRoomInfo, showsLessonOrLab } from '../stores/room.js';
 import { byzantineStateText } from '../text.js';
+import { startPlaying } from './manual/moves.js';
 import { byzantineText } from './text.js';
 
 /** Returns whether the user may make a node Byzantine. In a room, a student may change only their own and spares. */
@@ -38,13 +39,7 @@ export function adoptStrategy(
     isPressed: (stores) => listBehaviours(stores, id).some((each) => each.strategy === strategy),
     disabledReason: (stores) => findDisabledReason(stores, id),
     perform: controlRun(async (control, run, stores) => {
-      // The room's own error would say that the host has secretly made this node Byzantine.
-      if (
-        stores.cluster.byzantineNodes.value.some(
-          ({ node, ended, canEnd }) => node === id && !ended && !canEnd,
-        )
-      )
-        throw new Error(byzantineText.value.unavailable);
+      requireChangeable(stores, id);
       const before = isAdded ? [] : listBehaviours(stores, id).map((each) => each.strategy);
       // Remove last, so that the node is not correct in between, nor announced as such.
       await control.byzantine.add(id, strategy, { run });
@@ -53,6 +48,34 @@ export function adoptStrategy(
         if (each !== strategy && each !== 'manual') await control.byzantine.remove(id, each, run);
     }),
   };
+}
+
+/** Lets the user choose each message of their own node, a spare or a simulated node. */
+export function chooseMessages(id: string): Action {
+  const isPlayed = (stores: Stores) => listBehaviours(stores, id).some(({ play }) => play !== undefined);
+  return {
+    label: ({ roster }) => byzantineText.value.choose[roster.self?.id === id ? 'own' : 'other'],
+    // A turn holds the other nodes' timers, and needs two clients.
+    isAvailable: ({ cluster, room, roster }) =>
+      toleratesByzantine(cluster) &&
+      cluster.status.value.voters.includes(id) &&
+      canControl(cluster) &&
+      canActAsAnyNode(room) &&
+      !showsLessonOrLab(room) &&
+      (room === null || roster.self?.id === id || roster.tab(id)?.holder !== undefined),
+    isPressed: isPlayed,
+    disabledReason: (stores) => findDisabledReason(stores, id),
+    async perform(stores) {
+      requireChangeable(stores, id);
+      if (!isPlayed(stores)) await startPlaying(stores, id);
+    },
+  };
+}
+
+/** The room's own error would say that the host has secretly made this node Byzantine. */
+function requireChangeable({ cluster }: Stores, id: string): void {
+  if (cluster.byzantineNodes.value.some(({ node, ended, canEnd }) => node === id && !ended && !canEnd))
+    throw new Error(byzantineText.value.unavailable);
 }
 
 /** Ends all of a node's Byzantine behaviour. */

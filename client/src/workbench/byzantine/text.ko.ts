@@ -41,6 +41,11 @@ export const byzantine: typeof byzantineText.value = {
   broadcasts: {
     silent: '아무것도 보내거나 중계하지 않습니다.',
   },
+  choose: {
+    own: '내 메시지 직접 고르기',
+    other: '이 노드의 메시지 직접 고르기',
+    text: '단계마다 어느 노드에 무엇을 보낼지 직접 정합니다.',
+  },
   stop: '정상으로 되돌리기',
   reveal: '공개',
   setByHost: '호스트 권한으로 설정한 비잔틴 동작은 호스트나 공동 호스트만 해제할 수 있습니다.',
@@ -81,9 +86,6 @@ export const evidence: typeof evidenceText.value = {
 
 export const manualPlay: typeof manualText.value = {
   nothing: '없음',
-  messageFrom: (phase, name) => `${name}의 ${phase}`,
-  to: (name) => `${name}에게`,
-  earlier: (phase, request) => `보낸 ${phase}: ${request}`,
   byzantine: (names) => `비잔틴: ${names}`,
   picture: '정상 레플리카가 받은 메시지',
   fromTo: '송신 ↓ 수신 →',

@@ -1,5 +1,5 @@
 import { type ClaimSlotKind, getOwn } from '@quorate/protocols/core';
-import type { ManualPhase } from '@quorate/runtime/faults';
+import type { ManualChoice } from '@quorate/runtime/faults';
 import { defineText } from '../../ui/text/language.js';
 import { formatNumber } from '../../ui/text/sentence.js';
 
@@ -50,6 +50,11 @@ export const byzantineText = defineText('byzantine', {
   broadcasts: {
     silent: 'Sends and relays nothing.',
   } as { readonly [strategy: string]: string },
+  choose: {
+    own: 'Choose my messages',
+    other: 'Choose its messages',
+    text: 'You decide what each node gets, phase by phase.',
+  },
   stop: 'Follow protocol',
   reveal: 'Reveal',
   setByHost: 'The host or a co-host made this node Byzantine. Only they can undo that.',
@@ -92,7 +97,9 @@ export const evidenceText = defineText('evidence', {
 });
 
 /** The paper's names for the messages, which are the same in every language. */
-export const phaseNames: { readonly [Phase in ManualPhase]: string } = {
+export const phaseNames: { readonly [Phase in ManualChoice['phase']]: string } = {
+  ViewChange: 'VIEW-CHANGE',
+  NewView: 'NEW-VIEW',
   PrePrepare: 'PRE-PREPARE',
   Prepare: 'PREPARE',
   Commit: 'COMMIT',
@@ -101,9 +108,6 @@ export const phaseNames: { readonly [Phase in ManualPhase]: string } = {
 /** Text for playing a Byzantine node by hand. */
 export const manualText = defineText('manualPlay', {
   nothing: 'nothing',
-  messageFrom: (phase: string, name: string) => `${phase} from ${name}`,
-  to: (name: string) => `To ${name}`,
-  earlier: (phase: string, request: string) => `your ${phase}: ${request}`,
   byzantine: (names: string) => `Byzantine: ${names}`,
   picture: 'What each correct replica received',
   fromTo: 'From ↓ to →',

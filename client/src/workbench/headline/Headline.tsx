@@ -18,13 +18,19 @@ import './headline.css';
 /** The headline's layouts, from the one that needs the most space to the one that needs the least. The last takes more space. */
 const fits = ['large', 'medium', 'small', 'abridged', 'overflowing'] as const;
 
+type Props = {
+  readonly replacement?: string | undefined;
+  /** The second line of the replacement. */
+  readonly reason?: string | undefined;
+};
+
 /** Shows one sentence about what has just happened, and its reason. A violation and a replay take precedence over `replacement`. */
-export function Headline({ replacement }: { readonly replacement?: string | undefined }) {
+export function Headline({ replacement, reason }: Props) {
   const headline = useHeadline();
   const isAmongFriends = isStudyGroup(useStores().room);
   const isViolation = headline?.isViolation === true;
   const isReplaced = isShowingNow(useStores()) && replacement !== undefined && !isViolation;
-  const { text = '', why = '' } = isReplaced ? { text: replacement } : (headline ?? {});
+  const { text = '', why = '' } = isReplaced ? { text: replacement, why: reason } : (headline ?? {});
   const { ref, size } = useSize<HTMLDivElement>();
   // The link to the proof can arrive after the reason that it follows.
   const evidence = useStores().cluster.evidence.value;

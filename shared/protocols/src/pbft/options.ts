@@ -50,7 +50,7 @@ export type PbftOptions = ClientOptions & {
    * lacks.
    */
   readonly statusMs: number;
-  /** Writes the digest of each pending request to the trace. Playing a Byzantine node by hand needs it. */
+  /** Writes the digest of each pending request to the trace. A script that deals a contested slot needs it. */
   readonly traceRequests: boolean;
   /**
    * The number of replicas that prepare, commit, change the view and make a checkpoint stable, or 0 for the standard

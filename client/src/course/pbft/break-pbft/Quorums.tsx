@@ -8,10 +8,10 @@ import { getValueTone } from '../../../figure/value-tone.js';
 import { Button } from '../../../ui/Button.js';
 import { useIsNarrow } from '../../../ui/hooks/media-queries.js';
 import { Tabs } from '../../../ui/Tabs.js';
-import { formatRequest } from '../../../workbench/byzantine/manual/SlotTables.js';
-import { requestIndexes } from '../../../workbench/byzantine/manual/slot-messages.js';
 import { useRoster, useStores } from '../../../workbench/stores/index.js';
 import { findPlayedRoles, type PlayerCount, roleFacts } from './roles.js';
+import { formatRequest } from './slot/SlotTables.js';
+import { requestIndexes } from './slot/slot-messages.js';
 import { text } from './text.js';
 import './break-pbft.css';
 

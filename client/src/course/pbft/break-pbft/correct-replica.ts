@@ -1,12 +1,7 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { type ManualPhase, manualPhases } from '@quorate/runtime/faults';
 import { without } from '../../../activities/stage/nodes.js';
-import {
-  findRequest,
-  listSenders,
-  type RequestIndex,
-  type SlotHistory,
-} from '../../../workbench/byzantine/manual/slot-messages.js';
+import { findRequest, listSenders, type RequestIndex, type SlotHistory } from './slot/slot-messages.js';
 
 /** Returns the request that a correct replica sends to everyone in a phase, given the messages that it has received. */
 export function findCorrectVote(history: SlotHistory, node: NodeId, phase: ManualPhase): RequestIndex | null {

@@ -1,12 +1,8 @@
 import type { NodeId } from '@quorate/protocols/core';
 import { type ContestedSlot, manualPhases } from '@quorate/runtime/faults';
 import type { NamedFacts } from '../../../activities/lesson/lesson.js';
-import {
-  findRequest,
-  requestIndexes,
-  type SlotHistory,
-} from '../../../workbench/byzantine/manual/slot-messages.js';
 import type { PlayerCount } from './roles.js';
+import { findRequest, requestIndexes, type SlotHistory } from './slot/slot-messages.js';
 
 export type ViewChangeFacts = NamedFacts<'primary' | 'oldPrimary', 'view'>;
 

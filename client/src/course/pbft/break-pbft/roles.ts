@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/protocols/core';
 import type { Facts } from '../../../activities/lesson/lesson.js';
 import { type Nodes, takeNodes, without } from '../../../activities/stage/nodes.js';
-import { findRequest, type SlotHistory } from '../../../workbench/byzantine/manual/slot-messages.js';
+import { findRequest, type SlotHistory } from './slot/slot-messages.js';
 
 export type PlayerCount = 1 | 2;
 

@@ -5,12 +5,12 @@ import { labSpeed } from '../../../activities/lab/round-parts.js';
 import { without } from '../../../activities/stage/nodes.js';
 import type { Stage } from '../../../activities/stage/stage.js';
 import { requireControl } from '../../../cluster/cluster.js';
-import { releasePhase } from '../../../workbench/byzantine/manual/phases.js';
-import { startContestedSlot } from '../contested-slot.js';
 import type { SecretFacts } from './facts.js';
 import { dealRoles, type PlayerCount } from './roles.js';
 import { AwaitedTraces, Reveal } from './SecretViews.js';
 import { accusation, briefing, createPhaseStep, discussion } from './secret-tasks.js';
+import { startContestedSlot } from './slot/contested-slot.js';
+import { releasePhase } from './slot/phases.js';
 import { findVerdict } from './verdict.js';
 
 /** Time for a phase's messages to arrive before the next task is shown. Later ones appear when they arrive. */

@@ -7,20 +7,19 @@ import { logs } from '../../../figure/parts/logs.js';
 import { fitName, truncate } from '../../../figure/shapes.js';
 import { getValueTone } from '../../../figure/value-tone.js';
 import { labelsText } from '../../../protocols/common/text.js';
-import { listKnownPlayers } from '../../../workbench/byzantine/manual/ChoiceForm.js';
-import { formatRequest } from '../../../workbench/byzantine/manual/SlotTables.js';
+import { findChosenRequest, listKnownPlayers } from '../../../workbench/byzantine/manual/players.js';
+import { phaseNames } from '../../../workbench/byzantine/text.js';
+import type { StillPicture } from '../../../workbench/picture/still-picture.js';
+import { findCorrectVote } from './correct-replica.js';
+import { getSlot, type SecretFacts } from './facts.js';
+import { formatRequest } from './slot/SlotTables.js';
 import {
-  findChosenRequest,
   findRequest,
   listSenders,
   type RequestIndex,
   readSlotHistory,
   requestIndexes,
-} from '../../../workbench/byzantine/manual/slot-messages.js';
-import { phaseNames } from '../../../workbench/byzantine/text.js';
-import type { StillPicture } from '../../../workbench/picture/still-picture.js';
-import { findCorrectVote } from './correct-replica.js';
-import { getSlot, type SecretFacts } from './facts.js';
+} from './slot/slot-messages.js';
 import { taskText } from './task-text.js';
 import { text } from './text.js';
 import { hasRestarted } from './verdict.js';

@@ -2,11 +2,11 @@ import { type NodeId, serverInstanceName } from '@quorate/protocols/core';
 import type { GoalResult, RoundContext } from '../../../activities/lab/lab.js';
 import { labSpeed } from '../../../activities/lab/round-parts.js';
 import { without } from '../../../activities/stage/nodes.js';
-import { listKnownPlayers } from '../../../workbench/byzantine/manual/ChoiceForm.js';
-import { readSlotHistory, violatesAgreement } from '../../../workbench/byzantine/manual/slot-messages.js';
+import { listKnownPlayers } from '../../../workbench/byzantine/manual/players.js';
 import { predictHistory } from './correct-replica.js';
 import { encodeHistory, getSlot, type SecretFacts } from './facts.js';
 import { recordRoles } from './roles.js';
+import { readSlotHistory, violatesAgreement } from './slot/slot-messages.js';
 
 /** Returns the replicas whose traces this page lacks. The reveal changes the speed, which each replica traces. */
 export function listUnreported({ stage, facts }: RoundContext<SecretFacts>): readonly NodeId[] {

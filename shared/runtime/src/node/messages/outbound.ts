@@ -23,12 +23,17 @@ import { maxOutboxMessages } from '../limits.js';
 import type { RunServices } from '../run-services.js';
 import { isUnbatched, listCurrentServers } from '../run-spec.js';
 
+/** Maximum number of messages that a node keeps for when its player stops. Older ones are retransmitted on request. */
+const maxWithheldMessages = 48;
+
 /** Processes a run's outgoing messages: mutates them if this node is Byzantine, signs them, and sends them subject to injected faults. */
 export class OutboundPipeline {
   private readonly run: RunServices;
   private readonly outbox = new Outbox(maxOutboxMessages);
   private adversary: ByzantineAdversary | null = null;
   private manualAdversary: ManualAdversary | null = null;
+  /** The latest messages of the node's correct code that its player's choices have replaced. */
+  private readonly withheld: ChosenMessage[] = [];
   private readonly isHeld: (chosen: ChosenMessage) => boolean;
   private colludingSet: readonly NodeId[] = [];
   private closed = false;
@@ -82,6 +87,9 @@ export class OutboundPipeline {
     const builder = spec.protocol.mutator?.manual;
     if (play === undefined || builder === undefined) {
       this.manualAdversary = null;
+      // The backups would replace a primary before they have asked it for its proposals again.
+      for (const { to, message } of this.withheld.splice(0))
+        this.sign(serverInstanceName, to, serverInstanceName, message);
       return;
     }
     this.manualAdversary ??= new ManualAdversary(node.self, builder, play);
@@ -126,6 +134,8 @@ export class OutboundPipeline {
   ): void {
     for (const each of this.intercept(name, to, message)) this.sign(name, to, target, each, reasons);
     if (this.manualAdversary?.play.holdsAll !== true) return;
+    if (this.isWithheldByPlayer(message) && this.withheld.push({ to, message }) > maxWithheldMessages)
+      this.withheld.shift();
     // The step may have taken a request from this node's own client, or completed what a NEW-VIEW needs.
     this.collectRequests(message);
     this.sendChosenMessages();

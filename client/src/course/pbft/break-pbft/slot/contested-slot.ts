@@ -1,12 +1,12 @@
 import type { NodeId } from '@quorate/protocols/core';
 import type { HoldableEvent } from '@quorate/runtime';
 import { anyNodeWildcard, type ContestedSlot, manualPhases } from '@quorate/runtime/faults';
-import type { Nodes } from '../../activities/stage/nodes.js';
-import type { Stage } from '../../activities/stage/stage.js';
-import { areConnected } from '../../activities/stage/start.js';
-import { formatRequest } from '../../workbench/byzantine/manual/SlotTables.js';
-import { findQueuedDigest } from './queries.js';
-import { viewTimeout } from './set-up.js';
+import type { Nodes } from '../../../../activities/stage/nodes.js';
+import type { Stage } from '../../../../activities/stage/stage.js';
+import { areConnected } from '../../../../activities/stage/start.js';
+import { findQueuedDigest } from '../../queries.js';
+import { viewTimeout } from '../../set-up.js';
+import { formatRequest } from './SlotTables.js';
 
 /** The primary orders one request at a time, and the clients wait for as long as the players take. */
 const options = { pipelineMax: 1, traceRequests: true, requestTimeoutMs: 600_000 };

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { expectAttackToFail, listCombinations, playByHand } from '../../../testing/lessons/manual-play.js';
 import {
-  findRequest,
-  readSlotHistory,
-  violatesAgreement,
-} from '../../workbench/byzantine/manual/slot-messages.js';
-import { predictHistory } from './break-pbft/correct-replica.js';
-import { listViolatedInvariants } from './queries.js';
+  expectAttackToFail,
+  listCombinations,
+  playByHand,
+} from '../../../../../testing/lessons/manual-play.js';
+import { listViolatedInvariants } from '../../queries.js';
+import { predictHistory } from '../correct-replica.js';
+import { findRequest, readSlotHistory, violatesAgreement } from './slot-messages.js';
 
 /* In a combination, 0 is pizza, 1 is tea and 2 is nothing. */
 

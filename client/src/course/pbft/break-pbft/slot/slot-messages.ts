@@ -1,11 +1,5 @@
 import { type NodeId, type SequenceNumberProgress, serverInstanceName } from '@quorate/protocols/core';
-import {
-  type ContestedSlot,
-  type ManualChoice,
-  type ManualPhase,
-  type ManualPlay,
-  manualPhases,
-} from '@quorate/runtime/faults';
+import { type ContestedSlot, type ManualPhase, manualPhases } from '@quorate/runtime/faults';
 import type { TraceEvent } from '@quorate/runtime/trace';
 
 /* Pure queries about a contested slot in view 0. Every list of replicas starts with the primary. */
@@ -13,8 +7,6 @@ import type { TraceEvent } from '@quorate/runtime/trace';
 /** The position of a request in `ContestedSlot.digests`. */
 export type RequestIndex = 0 | 1;
 export const requestIndexes: readonly RequestIndex[] = [0, 1];
-
-export type RequestChoice = Exclude<ManualChoice, { phase: 'ViewChange' }>;
 
 export type SlotMessage = {
   readonly phase: ManualPhase;
@@ -36,32 +28,6 @@ export type SlotHistory = {
 /** Returns the replicas that send messages in a phase. */
 export function listSenders(replicas: readonly NodeId[], phase: ManualPhase): readonly NodeId[] {
   return { PrePrepare: replicas.slice(0, 1), Prepare: replicas.slice(1), Commit: replicas }[phase];
-}
-
-/** Returns a player's decisions in a phase: for each correct replica, the alternatives from which to choose one. */
-export function listOfferedChoices(
-  replicas: readonly NodeId[],
-  players: readonly NodeId[],
-  player: NodeId,
-  phase: ManualPhase,
-): readonly { readonly to: NodeId; readonly alternatives: readonly RequestChoice[] }[] {
-  if (!listSenders(replicas, phase).includes(player)) return [];
-  return replicas
-    .filter((to) => !players.includes(to))
-    .map((to) => ({
-      to,
-      alternatives: [...requestIndexes, null].map((request) => ({ phase, to, request })),
-    }));
-}
-
-/** Returns the request that a player has chosen for one recipient, or null if they send nothing. */
-export function findChosenRequest(
-  { choices }: ManualPlay,
-  phase: RequestChoice['phase'],
-  to: NodeId,
-): RequestIndex | null {
-  const request = choices.find((choice) => choice.phase === phase && choice.to === to)?.request;
-  return typeof request === 'number' ? request : null;
 }
 
 /** Returns the request named in a message, or null if there is no such message. */

@@ -1,36 +1,20 @@
 import type { NodeId } from '@quorate/protocols/core';
-import { type ManualPhase, manualPhases } from '@quorate/runtime/faults';
-import type { TraceEvent } from '@quorate/runtime/trace';
-import { getValueTone } from '../../../figure/value-tone.js';
-import { usePeriodicRerender } from '../../../ui/hooks/timers.js';
-import { exampleValues } from '../../../ui/text/example-values.js';
-import { getValueColour, getValueFill } from '../../../ui/theme.js';
-import { useCluster, useRoster } from '../../stores/index.js';
-import { manualText, phaseNames } from '../text.js';
+import { manualPhases } from '@quorate/runtime/faults';
+import { getValueTone } from '../../../../figure/value-tone.js';
+import { exampleValues } from '../../../../ui/text/example-values.js';
+import { getValueColour, getValueFill } from '../../../../ui/theme.js';
+import { manualText, phaseNames } from '../../../../workbench/byzantine/text.js';
+import { useRoster } from '../../../../workbench/stores/index.js';
 import { findRequest, listSenders, type RequestIndex, type SlotHistory } from './slot-messages.js';
-import './manual.css';
-
-const refreshIntervalMs = 500;
+import './slot-tables.css';
 
 export function formatRequest(request: RequestIndex | null): string {
   return request === null ? manualText.value.nothing : exampleValues.value[request === 0 ? 'pizza' : 'tea'];
 }
 
-/** Returns the trace of the displayed run, and re-renders the component as it grows. */
-export function useRunEvents(): readonly TraceEvent[] {
-  const cluster = useCluster();
-  usePeriodicRerender(refreshIntervalMs);
-  const { run } = cluster.status.value;
-  return cluster.trace().filter((event) => event.run === run);
-}
-
 /** Shows the whole slot in one table: what every correct replica received from whom, and what it executed. */
-export function SlotPicture(props: {
-  readonly history: SlotHistory;
-  readonly players: readonly NodeId[];
-  readonly phases?: readonly ManualPhase[];
-}) {
-  const { history, players, phases = manualPhases } = props;
+export function SlotPicture(props: { readonly history: SlotHistory; readonly players: readonly NodeId[] }) {
+  const { history, players } = props;
   const text = manualText.value;
   const roster = useRoster();
   const correct = history.replicas.filter((node) => !players.includes(node));
@@ -53,26 +37,22 @@ export function SlotPicture(props: {
             ))}
           </tr>
         </thead>
-        <MessageRows history={history} phases={phases} receivers={correct} players={players} />
-        {phases.includes('Commit') && (
-          <tfoot>
-            <tr>
-              <th scope="row" colSpan={2}>
-                {text.executed}
-              </th>
-              {correct.map((node) =>
-                history.unknown?.includes(node) ? (
-                  <td key={node}>?</td>
-                ) : (
-                  <RequestCell
-                    key={node}
-                    request={history.executed[history.replicas.indexOf(node)] ?? null}
-                  />
-                ),
-              )}
-            </tr>
-          </tfoot>
-        )}
+        <MessageRows history={history} receivers={correct} players={players} />
+
+        <tfoot>
+          <tr>
+            <th scope="row" colSpan={2}>
+              {text.executed}
+            </th>
+            {correct.map((node) =>
+              history.unknown?.includes(node) ? (
+                <td key={node}>?</td>
+              ) : (
+                <RequestCell key={node} request={history.executed[history.replicas.indexOf(node)] ?? null} />
+              ),
+            )}
+          </tr>
+        </tfoot>
       </table>
     </section>
   );
@@ -80,15 +60,14 @@ export function SlotPicture(props: {
 
 function MessageRows(props: {
   readonly history: SlotHistory;
-  readonly phases: readonly ManualPhase[];
   readonly receivers: readonly NodeId[];
   readonly players: readonly NodeId[];
 }) {
-  const { history, phases, receivers, players } = props;
+  const { history, receivers, players } = props;
   const roster = useRoster();
   return (
     <>
-      {phases.map((phase) => (
+      {manualPhases.map((phase) => (
         <tbody key={phase}>
           {listSenders(history.replicas, phase).map((from, row, senders) => (
             <tr key={from} class={players.includes(from) ? 'slot-sender byzantine' : 'slot-sender'}>

@@ -1,15 +1,10 @@
-import { type ManualPhase, manualPhases } from '@quorate/runtime/faults';
-import type { BreakpointInfo, BreakpointsApi } from '../../../api/types.js';
+import type { ManualPhase } from '@quorate/runtime/faults';
+import type { BreakpointInfo, BreakpointsApi } from '../../../../api/types.js';
 
 /* A breakpoint holds each phase's messages at every replica, so that a player's leave together with the others. */
 
 function holdsPhase({ breakpoint: { on } }: BreakpointInfo, phase: ManualPhase): boolean {
   return on.event === 'send' && on.kind === phase;
-}
-
-/** Returns the first phase whose messages are still held, or null if all have been sent. */
-export function findCurrentPhase(breakpoints: readonly BreakpointInfo[]): ManualPhase | null {
-  return manualPhases.find((phase) => breakpoints.some((each) => holdsPhase(each, phase))) ?? null;
 }
 
 /** Makes every replica send its messages of a phase. Does nothing if they have been released already. */
