@@ -156,6 +156,9 @@ function getFlightTime({ sentMs, endMs }: TrackedMessage): Interval {
   return { fromMs: sentMs, untilMs: endMs ?? sentMs + slowMotionTransitMs };
 }
 
+/** Time on this tab's clock within which the messages of single steps are shown together. */
+const steppedWaveMs = 2_500;
+
 /** Omits routine traffic, and the messages of an earlier message delay that are no longer on their way. */
 function keepLatestWave(
   arrows: readonly MessageArrow[],
@@ -166,9 +169,11 @@ function keepLatestWave(
   // The receiver's report of a delivery can be later than its reply.
   const isOnItsWay = ({ during }: Arrow): boolean =>
     during !== undefined && (state.clock.paused || during.untilMs > clusterMs);
-  return notable.filter(
-    (arrow) => isOnItsWay(arrow) || latestMs - arrow.tracked.sentMs < slowMotionTransitMs / 2,
-  );
+  const latestSeenMs = Math.max(...notable.map(({ tracked }) => tracked.seenMs));
+  // The cluster's clock is paused during single steps, so only this tab's clock separates their waves.
+  const isRecent = ({ sentMs, seenMs }: TrackedMessage): boolean =>
+    sentMs === latestMs ? latestSeenMs - seenMs < steppedWaveMs : latestMs - sentMs < slowMotionTransitMs / 2;
+  return notable.filter((arrow) => isOnItsWay(arrow) || isRecent(arrow.tracked));
 }
 
 /** Returns a still arrow for each heartbeat on a link that works. */

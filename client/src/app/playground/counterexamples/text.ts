@@ -37,9 +37,9 @@ export const counterexamplesText = defineText('counterexamples', {
   takenOver: 'The run is yours now. The script has stopped.',
   startAgain: 'Start again',
   again: {
-    rule: { standard: 'Again, rule on', changed: 'Again, rule off' },
-    quorum: { standard: 'Again, standard', changed: 'Again, smaller' },
-    disk: { standard: 'Again, disk kept', changed: 'Again, disk lost' },
+    rule: { standard: 'Again with rule on', changed: 'Again with rule off' },
+    quorum: { standard: 'Again with usual size', changed: 'Again with small size' },
+    disk: { standard: 'Again with disk kept', changed: 'Again with disk lost' },
   },
   stories: {
     raft: {
