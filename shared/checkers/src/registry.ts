@@ -1,5 +1,5 @@
 import { unconfirmedReadTraceCode } from '@quorate/protocols/common/log/reads.js';
-import { listDisabledRules, type SafetyRule } from '@quorate/protocols/core';
+import { hasChangedQuorum, listDisabledRules, type SafetyRule } from '@quorate/protocols/core';
 import { isProtocolName, type ProtocolName } from '@quorate/protocols/manifest';
 import {
   createDeliveryInvariants,
@@ -32,7 +32,11 @@ const sources: Readonly<Record<ProtocolName, InvariantSource>> = {
     ...multiPaxosTraceInvariants,
     ...getLeaseInvariants(options),
   ],
-  raft: () => raftTraceInvariants,
+  // A quorum that is too small can confirm a leader that has been replaced.
+  raft: (options: unknown) =>
+    hasChangedQuorum(options) || listDisabledRules(options).includes('confirm-reads')
+      ? [...raftTraceInvariants, createFreshReadsInvariant(unconfirmedReadTraceCode)]
+      : raftTraceInvariants,
   zab: () => zabTraceInvariants,
   pbft: () => pbftTraceInvariants,
   'best-effort': () => createDeliveryInvariants(null),
@@ -64,8 +68,6 @@ function watchDisabledRule(
   switch (rule) {
     case 'deduplication':
       return [...invariants, atMostOnce];
-    case 'confirm-reads':
-      return [...invariants, createFreshReadsInvariant(unconfirmedReadTraceCode)];
     // A node that saves these may still crash before the write ends, and is then free to decide otherwise.
     case 'save-vote':
       return invariants.map((each) => (each.kind === 'votes' ? { ...each, spansRestarts: true } : each));

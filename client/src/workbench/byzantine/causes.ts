@@ -1,4 +1,4 @@
-import type { NodeId } from '@quorate/protocols/core';
+import { byzantineQuorumSize, type NodeId } from '@quorate/protocols/core';
 import { nullRequestDigest } from '@quorate/protocols/pbft';
 import { getProtocolKind, toleratesByzantine } from '../../cluster/cluster.js';
 import { findLatestSubmission } from '../../cluster/state/narration/current-state.js';
@@ -46,7 +46,7 @@ export function listByzantineCauses(stores: Stores, run: NarratedRun): readonly 
       missing > 0 &&
       (progress?.stage === 'idle' || progress?.stage === 'decided')
     )
-      return { why: [{ kind: 'needs-colluders', count: run.quorum.voters.length - run.quorum.needed + 1 }] };
+      return { why: [{ kind: 'needs-colluders', count: countNeededColluders(run) }] };
     if (progress?.stage === 'catching-up') return explainLag(stores, run, nodes, progress);
     const submittedMs = findLatestSubmission(run.state.narration)?.seenMs ?? Number.NEGATIVE_INFINITY;
     if (progress?.stage === 'idle' && submittedMs < seenMs)
@@ -61,7 +61,12 @@ export function listByzantineCauses(stores: Stores, run: NarratedRun): readonly 
 
 /** Colluders follow the protocol until they are enough to break it. */
 function countMissingColluders(stores: Stores, run: NarratedRun): number {
-  return run.quorum.voters.length - run.quorum.needed + 1 - countColluders(stores);
+  return countNeededColluders(run) - countColluders(stores);
+}
+
+/** Colluders plan for the standard quorum, whatever size the run sets. */
+function countNeededColluders({ quorum: { voters } }: NarratedRun): number {
+  return voters.length - byzantineQuorumSize(voters.length) + 1;
 }
 
 function countColluders(stores: Stores): number {

@@ -23,7 +23,7 @@ type AppliedReport = {
 type Read = AppliedReport & { readonly client: NodeId };
 
 /**
- * Detects stale reads by a leader that does not ask a quorum. A read is stale if it misses a log entry that
+ * Detects stale reads by a leader that asks no quorum, or one that is too small. A read is stale if it misses a log entry that
  * another node had already applied.
  */
 export class StaleReadDetector {
@@ -40,6 +40,8 @@ export class StaleReadDetector {
   /** Recent reads that may still turn out to be stale when other nodes' trace events arrive. */
   #open: Read[] = [];
   readonly #stale: { readonly read: Read; readonly decided: AppliedReport }[] = [];
+  /** For each node, when each of the reads that it holds began. */
+  readonly #heldSinceMs = new Map<NodeId, number[]>();
   #count = 0;
   #checked = 0;
   readonly #marginMs: number;
@@ -57,15 +59,26 @@ export class StaleReadDetector {
     const offset = Math.min(receivedMs - wallMs, this.#offsets.get(node) ?? Number.POSITIVE_INFINITY);
     this.#offsets.set(node, offset);
     const at = { node, incarnation, seq, wallMs };
+    const beganMs = this.#trackHeldReads(event, wallMs + offset);
     if (event.type === 'applied' && event.last > (this.#decided.at(-1)?.index ?? 0)) {
       const report = { index: event.last, event: at, atMs: receivedMs };
       this.#decided = [...this.#decided.slice(1 - maxAppliedReports), report];
-    } else if (event.type === 'note' && event.code === note) {
+    } else if (event.type === 'note' && (event.code === note || event.code === 'read-confirmed')) {
       this.#checked += 1;
       const about = { index: Number(event.data['index']), client: `${event.data['client']}` };
-      this.#open = [...this.#open.slice(1 - maxOpenReads), { ...about, event: at, atMs: wallMs + offset }];
+      this.#open = [...this.#open.slice(1 - maxOpenReads), { ...about, event: at, atMs: beganMs }];
     } else return;
     this.#open = this.#open.filter((read) => !this.#isStale(read));
+  }
+
+  /** Returns when the read that an event answers began. A read may miss what is committed while it waits. */
+  #trackHeldReads(event: TraceEvent, nowMs: number): number {
+    if (event.type === 'role') this.#heldSinceMs.delete(event.node);
+    if (event.type !== 'note') return nowMs;
+    const held = this.#heldSinceMs.get(event.node) ?? [];
+    if (event.code === 'read-held' && event.data['confirmed'] === 1)
+      this.#heldSinceMs.set(event.node, [...held, nowMs].slice(0, maxOpenReads));
+    return event.code === 'read-confirmed' ? (held.shift() ?? nowMs) : nowMs;
   }
 
   #isStale(read: Read): boolean {

@@ -126,6 +126,8 @@ export interface ProtocolInvariants<State, Message> {
   readonly evidenceNotes?: readonly string[];
   /** The codes of the reasons that cannot occur within the fault model. The simulator treats them as failed assertions. */
   readonly contradictions?: readonly string[];
+  /** Further such notes for a run that sets a quorum size. Other runs would pay for them without need. */
+  readonly quorumEvidenceNotes?: readonly string[];
   /**
    * Returns what an unsigned message to `self` asserts, such as the sender's vote in a term. A correct sender
    * never contradicts these assertions, so receivers can compare them to detect equivocation.

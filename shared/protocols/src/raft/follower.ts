@@ -155,9 +155,9 @@ function findConflict(
   return null;
 }
 
-/** With all rules on, committed entries match the leader's log. Compacted ones cannot be compared. */
+/** With all rules on, committed entries match the leader's log. Those in a snapshot can never be replaced. */
 function getIndexKnownToMatch(state: RaftState): Index {
-  return hasDisabledRules(state) ? state.log.offset : state.commitIndex;
+  return hasDisabledRules(state) ? ((state.taking ?? state.snapshot)?.index ?? 0) : state.commitIndex;
 }
 
 /** Returns a hint about where the leader should retry, which saves it a round trip for each entry. */
@@ -183,7 +183,7 @@ function storeEntries(
   { prevLogIndex, prevLogTerm, entries }: AppendEntries,
 ): { readonly write: WriteId; readonly reason: RaftReason } {
   const { log } = step.state;
-  const known = countExistingEntries(log, prevLogIndex, entries);
+  const known = countExistingEntries(step.state, prevLogIndex, entries);
   const [first, last] = [prevLogIndex + known + 1, prevLogIndex + entries.length];
   const firstNew = entries[known];
   if (firstNew === undefined)
@@ -208,8 +208,14 @@ function deleteEntriesFrom(step: RaftStepContext, index: Index, term: Epoch): Ra
 }
 
 /** Returns how many leading `entries` are already in the log or its snapshot. */
-function countExistingEntries(log: logs.Log, prevLogIndex: Index, entries: readonly logs.LogEntry[]): number {
-  let known = Math.min(entries.length, Math.max(0, log.offset - prevLogIndex));
+function countExistingEntries(
+  state: RaftState,
+  prevLogIndex: Index,
+  entries: readonly logs.LogEntry[],
+): number {
+  const { log } = state;
+  const fixed = hasDisabledRules(state) ? getIndexKnownToMatch(state) : log.offset;
+  let known = Math.min(entries.length, Math.max(0, fixed - prevLogIndex));
   while (logs.getTermAtIndex(log, prevLogIndex + known + 1) === entries[known]?.term) known += 1;
   return known;
 }

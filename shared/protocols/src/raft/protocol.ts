@@ -75,6 +75,7 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
     // These notes are evidence of double votes, of a second leader and of stale reads.
     contradictions: ['committed-entry-kept'],
     evidenceNotes: ['vote-granted', 'second-leader', unconfirmedReadTraceCode],
+    quorumEvidenceNotes: ['read-held', 'read-confirmed'],
   },
 };
 

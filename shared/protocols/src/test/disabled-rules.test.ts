@@ -1,4 +1,5 @@
 import { protocols } from '@quorate/runtime/registry';
+import { encodeOperation } from '@quorate/runtime/store';
 import { describe, expect, test } from 'vitest';
 import { OptionsError, type SafetyRule } from '../core/index.js';
 import { manualRaft, TextbookCluster } from './textbook-cluster.js';
@@ -11,6 +12,16 @@ type Counterexample = {
   readonly violates: readonly string[];
   play(cluster: TextbookCluster): void;
 };
+
+/** Replaces the leader `a` behind a partition, overwrites its value, and then reads at `a`. */
+function readAtReplacedLeader(cluster: TextbookCluster): void {
+  cluster.elect('a');
+  cluster.put('a', 'pizza');
+  cluster.partition('ad', 'bc');
+  cluster.elect('b');
+  cluster.put('b', 'tea');
+  cluster.submit('a', { op: 'get', path: '/lunch' });
+}
 
 const counterexamples: readonly Counterexample[] = [
   {
@@ -121,6 +132,40 @@ const counterexamples: readonly Counterexample[] = [
     },
   },
   {
+    protocol: 'raft',
+    rule: 'save-vote',
+    violates: ['election-safety', 'one-vote-per-term'],
+    play(cluster) {
+      cluster.partition('ab');
+      cluster.elect('a');
+      cluster.partition('bc');
+      cluster.restart('b');
+      cluster.elect('c');
+    },
+  },
+  { protocol: 'raft', rule: 'confirm-reads', violates: ['fresh-reads'], play: readAtReplacedLeader },
+  {
+    protocol: 'paxos',
+    rule: 'save-promises',
+    violates: ['one-value-chosen', 'promise-kept'],
+    play(cluster) {
+      cluster.hold('Chosen', 'abcde');
+      cluster.partition('acd');
+      const release = cluster.hold('Accept', 'a');
+      cluster.propose('a', 'pizza');
+      cluster.partition('bde');
+      const releaseSecond = cluster.hold('Accept', 'b');
+      cluster.propose('b', 'tea');
+      cluster.restart('d');
+      cluster.partition('acd');
+      release();
+      cluster.wait(500);
+      cluster.partition('bde');
+      releaseSecond();
+      cluster.wait(500);
+    },
+  },
+  {
     protocol: 'zab',
     rule: 'most-recent-history',
     violates: ['agreement'],
@@ -169,6 +214,113 @@ describe.each(counterexamples)(
     test(`violates ${violates.join(' and ')} without the rule, and fails no assertion`, () => {
       expect(listViolations([rule])).toEqual(violates);
     });
+  },
+);
+
+describe('a quorum size', () => {
+  test.each([
+    [1, ['fresh-reads']],
+    [2, ['fresh-reads']],
+    [3, []],
+  ])('of %i of four Raft servers, when a replaced leader is read, violates %j', (quorumSize, violated) => {
+    const cluster = new TextbookCluster('raft', { ...manualRaft, quorumSize }, 'abcd');
+    readAtReplacedLeader(cluster);
+    expect(cluster.violated).toEqual(violated);
+  });
+
+  test('lets a read miss a write that is committed while it waits', () => {
+    const cluster = new TextbookCluster('raft', { ...manualRaft, quorumSize: 2 }, 'abc');
+    cluster.elect('a');
+    cluster.put('a', 'pizza');
+    const responses = { kinds: [], from: ['c'], to: ['a'] };
+    cluster.partition('ac', 'bc');
+    cluster.network.hold(responses);
+    let isAnswered = false;
+    cluster
+      .node('a')
+      .request('read', encodeOperation({ op: 'get', path: '/lunch' }), cluster.options.run, ({ ok }) => {
+        isAnswered = ok;
+      });
+    cluster.wait(20);
+    cluster.hold('AppendEntries', 'a');
+    cluster.elect('b');
+    expect(cluster.put('b', 'tea')).not.toBeNull();
+    cluster.network.release(responses);
+    cluster.wait();
+    expect(isAnswered).toBe(true);
+    expect(cluster.violated).toEqual([]);
+  });
+
+  test.each([
+    [2, ['election-safety']],
+    [3, []],
+  ])('of %i of four Raft servers, with a candidate in each half, violates %j', (quorumSize, violated) => {
+    const cluster = new TextbookCluster('raft', { ...manualRaft, quorumSize }, 'abcd');
+    cluster.partition('ab', 'cd');
+    cluster.elect('a');
+    cluster.elect('c');
+    expect(cluster.violated).toEqual(violated);
+  });
+
+  test.each([
+    [2, 2, ['one-value-chosen']],
+    [3, 2, []],
+    [2, 3, []],
+  ])(
+    'of %i and %i of four acceptors, with a proposer in each half, violates %j',
+    (phase1QuorumSize, phase2QuorumSize, violated) => {
+      const cluster = new TextbookCluster('paxos', { phase1QuorumSize, phase2QuorumSize }, 'abcd');
+      cluster.partition('ab', 'cd');
+      cluster.propose('a', 'pizza');
+      cluster.propose('c', 'tea');
+      expect(cluster.violated).toEqual(violated);
+    },
+  );
+
+  test('fixes Raft’s voters, but not its leader', () => {
+    const cluster = new TextbookCluster('raft', { ...manualRaft, quorumSize: 2 });
+    cluster.elect('a');
+    const answers: unknown[] = [];
+    for (const action of [
+      { kind: 'reconfigure', voters: ['a', 'b'] },
+      { kind: 'transferLeadership', to: 'b' },
+    ] as const)
+      cluster.node('a').control(action, cluster.options.run, (answer) => answers.push(answer));
+    cluster.wait();
+    expect(answers).toMatchObject([{ ok: false, error: 'unsupported' }, { ok: true }]);
+  });
+
+  test('that is unsafe never makes a server delete what its snapshot covers', () => {
+    const cluster = new TextbookCluster('raft', { ...manualRaft, quorumSize: 1, snapshotEveryEntries: 3 });
+    cluster.partition();
+    cluster.elect('a');
+    for (const value of ['pizza', 'tea', 'soup', 'rice']) cluster.put('a', value);
+    cluster.elect('b');
+    cluster.restart('b');
+    cluster.elect('b');
+    cluster.partition('ab');
+    cluster.put('b', 'kimbap');
+    cluster.restart('a');
+    expect(cluster.monitor.violations.map(({ invariant }) => invariant)).not.toContain('node-assertion');
+  });
+});
+
+test.each([
+  [[], []],
+  [['commit-phase'], ['agreement']],
+])(
+  'PBFT without %j, when only one replica is prepared before a view change, violates %j',
+  (unsafeDisabledRules, violated) => {
+    const cluster = new TextbookCluster('pbft', { unsafeDisabledRules }, 'abcd');
+    // Only the primary receives the PREPAREs, and is then cut off.
+    for (const to of 'bcd') cluster.network.hold({ kinds: ['Prepare'], from: [...'bcd'], to: [to] });
+    cluster.put('a', 'pizza', 100);
+    cluster.partition('bcd');
+    cluster.put('b', 'tea', 1_500);
+    for (const to of 'bcd') cluster.network.release({ kinds: ['Prepare'], from: [...'bcd'], to: [to] });
+    cluster.wait(5_000);
+    expect(cluster.observed('b')?.appliedIndex).toBeGreaterThan(0);
+    expect(cluster.violated).toEqual(violated);
   },
 );
 

@@ -28,7 +28,7 @@ export class TextbookCluster extends VirtualCluster<MessageRouter> {
   constructor(name: ProtocolName, options: object, voters = 'abc') {
     const protocol = simulatedProtocols[name];
     const protocolOptions = protocol.parseOptions(options);
-    const checker = new TraceInvariantChecker(listTraceInvariants(name, protocolOptions));
+    const checker = new TraceInvariantChecker(listTraceInvariants(name, protocolOptions), true);
     super({
       run,
       protocol,
@@ -40,7 +40,7 @@ export class TextbookCluster extends VirtualCluster<MessageRouter> {
       createNetwork: (context) => new MessageRouter(context, protocol),
       flushMs: () => 1,
       onTrace: (events) => {
-        for (const event of events) checker.add(event);
+        for (const event of events) checker.add(event, event.wallMs);
       },
     });
     this.checker = checker;

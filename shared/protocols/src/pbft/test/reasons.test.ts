@@ -2,9 +2,10 @@
 
 import { isolating } from '@quorate/runtime/testing';
 import { describe, expect, it } from 'vitest';
-import { maxCounterJump, type NodeId, type Reason } from '../../core/index.js';
+import { listReasons, maxCounterJump, type NodeId, type Reason } from '../../core/index.js';
 import { computeBatchDigest, nullRequestDigest } from '../digests.js';
 import { maxRequestsPerClient, type PbftMessage } from '../messages.js';
+import { pbftReplica } from '../replica.js';
 import {
   type InFlightPbftMessage,
   makeCertificate,
@@ -109,6 +110,21 @@ describe('the reasons of a view change', () => {
     const group = new PbftCluster();
     const newView = makeNewView('r1', 1, group.forwardViewChanges([certificate]), proposals);
     expect(deliver(group, 'r1', newView)).toEqual([{ code: 'new-view-wrong', view: 1, ...values }, leaving]);
+  });
+
+  it('say that a wrong NEW-VIEW is accepted unchecked, unless its proposals are for another view', () => {
+    const group = new PbftCluster(4, { unsafeDisabledRules: ['check-new-view'] });
+    const viewChanges = group.forwardViewChanges([certificate]);
+    const state = structuredClone(group.state('r2'));
+    // The cluster's checker would stop at the invalid view, so the replica is stepped by itself.
+    const receive = (view: number): readonly Reason[] => {
+      const message = makeNewView('r1', 1, viewChanges, [makeProposal(view, 1, tea)]);
+      return listReasons(
+        pbftReplica.step(structuredClone(state), { type: 'deliver', now: 0, from: 'r1', message }),
+      );
+    };
+    expect(receive(1)[0]).toEqual({ code: 'new-view-unchecked', view: 1 });
+    expect(receive(2)[0]).toMatchObject({ code: 'new-view-wrong' });
   });
 
   it('count the replicas behind a NEW-VIEW without a quorum', () => {

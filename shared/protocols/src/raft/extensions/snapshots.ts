@@ -19,6 +19,8 @@ import { getConfigurationAtIndex, restoreConfigurations } from './configuration-
  */
 export function takeSnapshotIfDue(step: RaftStepContext): void {
   const { state } = step;
+  // With a changed rule, a leader may have deleted entries that the store has applied.
+  if (state.commitIndex < state.appliedIndex) return;
   const { snapshotEveryEntries: every, snapshotTrailingEntries: trailing } = state.options;
   requestSnapshotIfDue(step, state.log, every, trailing, (index, compactedIndex) => {
     const lastIncludedTerm = logs.getTermAtIndex(state.log, index);

@@ -6,6 +6,7 @@ import {
   type Effect,
   evictOldest,
   formatBroadcastId,
+  hasChangedQuorum,
   type InstanceName,
   isDeliveredBroadcast,
   isRecoveredDeliveries,
@@ -56,9 +57,17 @@ export class RunTracer {
   }
 
   trace(name: InstanceName, body: TraceEventBody): void {
-    const { run, protocol } = this.spec;
-    const isReport = body.type === 'note' && protocol.invariants.evidenceNotes?.includes(body.code) === true;
-    this.node.trace(run, name, isReport ? { ...body, isReport } : body);
+    const isReport = body.type === 'note' && this.isEvidence(body.code);
+    this.node.trace(this.spec.run, name, isReport ? { ...body, isReport } : body);
+  }
+
+  private isEvidence(note: string): boolean {
+    const { protocol, options } = this.spec;
+    const { evidenceNotes, quorumEvidenceNotes } = protocol.invariants;
+    return (
+      evidenceNotes?.includes(note) === true ||
+      (quorumEvidenceNotes?.includes(note) === true && hasChangedQuorum(options))
+    );
   }
 
   lost(name: InstanceName, message: string, from: NodeId, to: NodeId, reason: MessageLossReason): void {
