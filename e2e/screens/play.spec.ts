@@ -58,9 +58,11 @@ test('the editor runs a draft on real tabs, and a friend becomes a node after ag
   const friend = await phone.newPage();
   await friend.goto(page.url().replace('name=Ada', 'name=Jun'));
   await expect(friend.getByRole('heading', { name: 'Run Ada’s code in this tab?' })).toBeVisible(slowly);
-  expect(await friend.evaluate(() => window.quorate.status().isMember)).toBe(false);
+  const isNode = () =>
+    friend.evaluate(() => window.quorate.status().voters.includes(window.quorate.nodeId()));
+  expect(await isNode()).toBe(false);
   await friend.getByRole('button', { name: 'Run it and join' }).click();
-  await expect(friend.getByRole('heading', { name: 'You have joined. 4 of 4' })).toBeVisible(slowly);
+  await expect.poll(isNode, slowly).toBe(true);
   await friend.getByRole('button', { name: 'Send a request…' }).click();
   await friend.getByRole('button', { name: 'broadcast pizza' }).click();
   await expect(page.getByRole('region', { name: 'So far' })).toContainText(
