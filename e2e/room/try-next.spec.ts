@@ -80,7 +80,7 @@ test('the suggestions alone lead from Start a cluster to two colluding replicas 
   await follow(page, /Make (?!your)\w+( and \w+)? collude\./);
   await follow(page, 'Make your node collude.');
   await expect(getNarration(page)).toContainText(/violated.*(tea.*soup|soup.*tea)/, patiently);
-  await expect(getCard(page)).toContainText('Play a lab.', patiently);
+  await expect(getCard(page)).toContainText('Can your own lie break PBFT?', patiently);
 });
 
 test('on a phone, the card keeps its place, and can be skipped, hidden and shown again', async ({

@@ -1,3 +1,5 @@
+import { getChangeableRules, noRuleChanges, type RuleChanges } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
 import { expect, vi } from 'vitest';
 import { type AnswerState, describeAnswer, trackAnswer } from '../../src/classroom/try-next/answers.js';
 import { chooseSuggestion, type Suggestion } from '../../src/classroom/try-next/choose-suggestion.js';
@@ -8,6 +10,7 @@ import { readTableState } from '../../src/classroom/try-next/table-state.js';
 import { stripMarkup } from '../../src/ui/text/sentence.js';
 import { isActionAvailable, performAction } from '../../src/workbench/actions/action.js';
 import { togglePause } from '../../src/workbench/actions/page-actions.js';
+import { changeRules } from '../../src/workbench/rules/change-rules.js';
 import { getChosenOptions } from '../../src/workbench/setup/run-choices.js';
 import type { Stores } from '../../src/workbench/stores/index.js';
 import { SimulatedConnection } from '../dev/simulated-connection.js';
@@ -102,8 +105,10 @@ export class SuggestedTable {
     this.actionCount += 1;
     if (step.kind === 'closeTab') this.close(this.getPhone(step.node));
     else if (step.kind === 'return') this.bringBack(this.getPhone(step.node));
-    // The labs have tests of their own.
-    else if (step.kind === 'chooseLab') await this.finish(identify(experiment));
+    // The labs and the open challenges have tests of their own.
+    else if (step.kind === 'chooseLab' || step.kind === 'explore') await this.finish(identify(experiment));
+    else if (step.kind === 'openRules')
+      await this.changeRules({ disabledRules: this.#listRules().slice(-1) });
     else if (step.kind === 'paused') performAction(togglePause, this.anyone.stores);
     else this.#press();
     for (let ms = 0; this.awake.some((phone) => this.#describe(phone) === before); ms += turnMs) {
@@ -126,6 +131,11 @@ export class SuggestedTable {
 
   finish(...ids: readonly string[]): Promise<void> {
     return this.room.waitFor(this.anyone.tab.quorate.groups.finishExperiments(ids));
+  }
+
+  /** Does what Rules… does. */
+  changeRules(changes: Partial<RuleChanges>): Promise<void> {
+    return this.room.waitFor(changeRules(this.anyone.stores, { ...noRuleChanges, ...changes }));
   }
 
   getPhone(node: string): Phone {
@@ -185,6 +195,11 @@ export class SuggestedTable {
       return;
     }
     this.fail('no phone has a button');
+  }
+
+  #listRules(): RuleChanges['disabledRules'] {
+    return getChangeableRules(findManifest(this.anyone.tab.quorate.status().protocol ?? '') ?? undefined)
+      .rules;
   }
 
   #describe(phone: Phone): string {

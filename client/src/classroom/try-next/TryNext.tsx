@@ -9,7 +9,8 @@ import { useStores } from '../../workbench/stores/index.js';
 import { hideSuggestions, skipSuggestion } from './actions.js';
 import { type AnswerState, describeAnswer, trackAnswer } from './answers.js';
 import { chooseSuggestion, type Suggestion } from './choose-suggestion.js';
-import { type Experiment, experiments, identify } from './experiments.js';
+import type { Experiment } from './experiment.js';
+import { experiments, identify } from './experiments.js';
 import { type Presentation, presentSuggestion } from './present-step.js';
 import { readTableState } from './table-state.js';
 import { tryNextText } from './text.js';
@@ -33,7 +34,10 @@ export function TryNext() {
   const answer = useRef<AnswerState | null>(null);
   if (table !== null) answer.current = trackAnswer(answer.current, isOutdated ? null : suggestion, table);
   return (
-    <section class={card.isQuiet ? 'try-next quiet' : 'try-next'} aria-label={text.title}>
+    <section
+      class={card.isQuiet ? 'try-next quiet' : card.joinsPlay ? 'try-next joins' : 'try-next'}
+      aria-label={text.title}
+    >
       <Card {...card} answer={describeAnswer(answer.current)} isOutdated={isOutdated} />
       <Menu label={text.options}>
         {suggestion !== null && <ActionButton action={skipSuggestion(suggestion)} />}

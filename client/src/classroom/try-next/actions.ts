@@ -27,10 +27,10 @@ export const showSuggestions: Action = {
 
 /** Skips a suggestion for the whole table. */
 export function skipSuggestion(suggestion: Suggestion): Action {
-  const { step } = suggestion;
+  const { step, experiment } = suggestion;
   return {
     label: () =>
-      step.kind === 'switch'
+      step.kind === 'switch' && experiment.protocol !== null
         ? tryNextText.value.skipProtocol(getProtocolName(step.protocol))
         : tryNextText.value.skip,
     isAvailable: ({ room }) => getCurrentGroup(room)?.own === true,

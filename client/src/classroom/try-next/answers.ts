@@ -1,6 +1,7 @@
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { listRunnable, type Suggestion } from './choose-suggestion.js';
-import { identify, type Question } from './experiments.js';
+import type { Question } from './experiment.js';
+import { identify } from './experiments.js';
 import { isWaiting } from './steps.js';
 import type { TableState } from './table-state.js';
 import { tryNextText } from './text.js';

@@ -1,4 +1,5 @@
-import { type Experiment, experiments, identify } from './experiments.js';
+import type { Experiment } from './experiment.js';
+import { experiments, identify } from './experiments.js';
 import { isRepair, type Repair, type Step } from './steps.js';
 import type { TableState } from './table-state.js';
 
@@ -31,10 +32,16 @@ export function chooseSuggestion(recorded: TableState): Suggestion | null {
   const table = { ...recorded, finished: [...recorded.finished, ...listNewlyDone(recorded)] };
   const open = experiments.filter((experiment) => isOpen(experiment, table));
   // An experiment whose fault is present cannot wait.
-  const own = open
-    .filter(({ protocol }) => protocol === table.protocol)
-    .sort((a, b) => Number(b.follows !== undefined) - Number(a.follows !== undefined));
-  const candidates = (own.length > 0 ? own : open.slice(0, 1)).map((each) => suggest(each, table));
+  const urgent = open.filter(({ follows, isUnderWay }) => follows !== undefined || isUnderWay?.(table));
+  const own = [...urgent, ...open.filter(({ protocol }) => protocol === table.protocol)];
+  // Every other experiment would undo the rules that the teacher has set.
+  const eligible =
+    table.areRulesLocked && table.changedRules
+      ? urgent.filter(({ question }) => question === 'changeRule')
+      : own.length > 0
+        ? own
+        : open.slice(0, 1);
+  const candidates = eligible.map((each) => suggest(each, table));
   const chosen = candidates.find(({ isSpoiled }) => !isSpoiled) ?? candidates[0];
   if (chosen === undefined) return null;
   // A pause is the easiest way to crash a sender between two of its messages.
@@ -46,7 +53,9 @@ export function chooseSuggestion(recorded: TableState): Suggestion | null {
 export function listSkipped({ experiment, step }: Suggestion): readonly string[] {
   const isSkipped = (each: Experiment): boolean =>
     each.protocol === experiment.protocol &&
-    (step.kind === 'switch' || each === experiment || each.follows === experiment.question);
+    ((step.kind === 'switch' && each.protocol !== null) ||
+      each === experiment ||
+      each.follows === experiment.question);
   return experiments.filter(isSkipped).map(identify);
 }
 
@@ -80,7 +89,7 @@ function suggest(experiment: Experiment, table: TableState): Suggestion {
 function setUp(experiment: Experiment, all: readonly Repair[]): Suggestion {
   const byKind = new Map(all.map((repair) => [repair.kind, repair]));
   // A new run has none of the other faults.
-  const startOver = byKind.get('startOver');
+  const startOver = byKind.get('restoreRules') ?? byKind.get('startOver');
   const repairs = startOver ? [startOver] : [...byKind.values()];
   return { experiment, step: { kind: 'setUp', repairs }, isSpoiled: true };
 }

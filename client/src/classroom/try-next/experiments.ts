@@ -1,17 +1,21 @@
+import { beyondFaultModel } from './beyond-fault-model.js';
+import type { Experiment } from './experiment.js';
 import * as outcomes from './outcomes.js';
 import {
   allCorrect,
+  anEarlierValue,
   aQuorum,
   bringBack,
   correctExcept,
   crash,
   everyone,
   fixedVoters,
+  intactDisks,
   listActors,
-  type Need,
   neverByzantineExcept,
   noViolation,
   type Step,
+  standardRules,
   submit,
   wait,
   watch,
@@ -25,35 +29,20 @@ import {
   findSpread,
   hasBallot,
   hasDecided,
+  hasLostDisk,
   hasLostLeader,
   hasPrimaryLied,
   hasTwoLeaders,
   isLeaderInMinority,
+  isPlayed,
   isRecovering,
   isSettled,
   lacksQuorum,
   listByzantine,
+  listColluders,
   listFollowers,
 } from './table-facts.js';
 import { isDown, isSpare, type TableState, type Voter } from './table-state.js';
-import type { tryNextText } from './text.js';
-
-/** The key of an experiment's question. It is unique within a protocol. */
-export type Question = keyof typeof tryNextText.value.questions;
-
-export type Experiment = {
-  /** The protocol that it runs under, or null if any will do. */
-  readonly protocol: string | null;
-  readonly question: Question;
-  /** The experiment whose fault this one repairs. This one is suggested only after that one, and while the fault lasts. */
-  readonly follows?: Question;
-  readonly isPossible?: (table: TableState) => boolean;
-  /** The conditions without which its action would have another outcome. They leave its own fault alone. */
-  readonly needs: readonly Need[];
-  /** Returns its next step, once those conditions hold. */
-  readonly act: (table: TableState) => Step;
-  readonly findOutcome: outcomes.FindOutcome;
-};
 
 type Plan = Omit<Experiment, 'protocol'>;
 
@@ -205,6 +194,7 @@ const lyingPrimary: Plan = {
     correctExcept((voter, now) =>
       now.leader && equivocates(now.leader) ? voter === now.leader : voter === findLyingBackup(now),
     ),
+    // A primary cannot invent a request, so it lies with an earlier one.
     anEarlierValue,
   ],
   act: (table) => {
@@ -235,6 +225,35 @@ const collusion: Plan = {
     return table.leader ? { kind: 'collude', nodes, value: nodes.length < missing.length ? null : 2 } : wait;
   },
   findOutcome: outcomes.brokenTogether,
+};
+
+const playAlone: Plan = {
+  question: 'playAlone',
+  isPossible: ({ mayLie }) => mayLie,
+  needs: [workingLinks, everyone, correctExcept((voter, now) => voter === now.up.find(isPlayed))],
+  act: ({ up, leader }) => {
+    if (up.some(isPlayed)) return { kind: 'explore' };
+    return leader ? { kind: 'play', nodes: [leader.id] } : wait;
+  },
+  findOutcome: outcomes.survivedPlayer,
+};
+
+const playTogether: Plan = {
+  question: 'playTogether',
+  isPossible: ({ mayLie }) => mayLie,
+  needs: [
+    workingLinks,
+    everyone,
+    correctExcept(isPlayed),
+    neverByzantineExcept((voter, now) => listColluders(now).includes(voter)),
+    oneView,
+  ],
+  act: (table) => {
+    const missing = listColluders(table).filter((voter) => !isPlayed(voter));
+    if (missing.length === 0) return { kind: 'explore' };
+    return table.leader ? { kind: 'play', nodes: listActors(missing) } : wait;
+  },
+  findOutcome: outcomes.brokenByPlayers,
 };
 
 /* Broadcasts and Paxos */
@@ -327,8 +346,14 @@ const recover: Experiment = {
   findOutcome: () => null,
 };
 
+/** Returns experiments about a protocol as it was published. A changed rule or a lost disk could make their answers false. */
 function under(protocol: string, ...plans: readonly Plan[]): readonly Experiment[] {
-  return plans.map((plan) => ({ ...plan, protocol, needs: [noViolation, ...plan.needs] }));
+  return plans.map((plan) => ({
+    ...plan,
+    protocol,
+    needs: [standardRules, intactDisks, noViolation, ...plan.needs],
+    findOutcome: (table) => (table.changedRules || hasLostDisk(table) ? null : plan.findOutcome(table)),
+  }));
 }
 
 /** Every experiment, in the order in which they are suggested. */
@@ -336,7 +361,8 @@ export const experiments: readonly Experiment[] = [
   ...under('raft', commit),
   invite,
   ...under('raft', loseLeader, comeBack, loseQuorum, regainQuorum, partition, heal, lyingLeader),
-  ...under('pbft', lyingBackup, lyingPrimary, collusion),
+  ...under('pbft', lyingBackup, lyingPrimary, collusion, playAlone, playTogether),
+  ...beyondFaultModel,
   playLab,
   ...under('best-effort', broadcast, loseBroadcast),
   ...under('reliable', relayBroadcast, lyingSender),
@@ -359,9 +385,10 @@ function aSpareVote(table: TableState): Step | null {
 
 /** Returns whether a former leader is down, or has returned and is catching up. */
 function awaitsOldLeader(table: TableState): boolean {
-  // A page that has opened since a voter went down does not know whether that voter led.
+  // A page that has opened since a voter went down does not know whether it led. It cannot have in a run's first epoch.
+  const isLaterEpoch = table.up.some(({ observation }) => observation.epoch > 1);
   const isAway = table.voters.some(
-    (each) => isDown(each) && (each.observation === null || claimsToLead(each)),
+    (voter) => isDown(voter) && (voter.observation === null ? isLaterEpoch : claimsToLead(voter)),
   );
   return isAway || (outcomes.hasOldLeaderReturned(table) && isRecovering(table));
 }
@@ -373,25 +400,6 @@ function findLyingPerson({ up }: TableState): Voter | undefined {
 /** Returns whether the value of the only Byzantine node is still waiting, perhaps for the primary that replaces it. */
 function isLieUnderWay(table: TableState): boolean {
   return listByzantine(table).length === 1 && hasPrimaryLied(table) && table.hasPendingCommand;
-}
-
-/** Returns the primary, and as many backups as it needs to give two correct replicas conflicting quorums. */
-function listColluders(table: TableState): readonly Voter[] {
-  const { leader, voters, quorum } = table;
-  // Two quorums must overlap only in colluders, who also follow the protocol until they can block a quorum.
-  const count = Math.max(2 * quorum - voters.length, voters.length - quorum + 1);
-  // That many backups force view changes until one of them is the primary.
-  if (voters.filter(colludes).length === count) return voters.filter(colludes);
-  // With the earlier Byzantine nodes as colluders, the table need not start over.
-  const rank = (voter: Voter): number => Number(colludes(voter)) + Number(voter.hasLied);
-  const backups = listFollowers(table).toSorted((a, b) => rank(b) - rank(a));
-  const hasEnough = backups.filter(({ hasLied }) => hasLied).length >= count;
-  return [...(leader && !hasEnough ? [leader] : []), ...backups].slice(0, count);
-}
-
-/** The condition that the log has a value to lie with, because a primary cannot invent a request. */
-function anEarlierValue(table: TableState): Step | null {
-  return hasDecided(table) ? null : submit(table, 0);
 }
 
 /** The condition that no replica waits alone for a later view, in which case it would not vote. */

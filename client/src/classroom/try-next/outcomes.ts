@@ -1,13 +1,17 @@
 import type { NodeId } from '@quorate/protocols/core';
+import type { ManualPlay } from '@quorate/runtime/faults';
 import type { CommandLogEntry } from '../../cluster/state/narration/command-entry.js';
 import { findLatestSubmission } from '../../cluster/state/narration/current-state.js';
 import type { TimelineEvent } from '../../cluster/state/timeline/timeline-events.js';
 import {
   findLyingBackup,
   findSpread,
+  hasLostDisk,
   hasLostLeader,
   hasPrimaryLied,
+  hasTooManyLied,
   hasTwoLeaders,
+  hasUnsafeRules,
   isSettled,
   lacksQuorum,
   listByzantine,
@@ -95,12 +99,33 @@ export const survivedPrimary: FindOutcome = (table) => {
   return about(listCommitted(table).findLast(({ index }) => index >= (conflict?.sequence ?? Infinity)));
 };
 
-export const brokenTogether: FindOutcome = ({ isViolated, voters }) =>
-  when(isViolated && voters.filter(({ hasLied }) => hasLied).length > 1);
+export const brokenTogether: FindOutcome = (table) => when(table.isViolated && hasTooManyLied(table));
 
 export const brokenBySender: FindOutcome = ({ isViolated, voters, history }) => {
   const senders = [...history.broadcasts.values()].map(({ origin }) => origin);
   return when(isViolated && voters.some(({ id, hasLied }) => hasLied && senders.includes(id)));
+};
+
+export const survivedPlayer: FindOutcome = (table) =>
+  when(isWithinFaultModel(table) && table.voters.some(({ play }) => play && hasFinishedLie(table, play)));
+
+export const brokenByPlayers: FindOutcome = ({ isViolated, voters }) =>
+  when(isViolated && voters.filter(({ wasPlayed }) => wasPlayed).length > 1);
+
+/* Changed rules and lost disks. A violation counts only if nothing else can have caused it. */
+
+export const brokenByRule: FindOutcome = (table) =>
+  when(table.isViolated && hasUnsafeRules(table) && !hasLostDisk(table) && !hasTooManyLied(table));
+
+export const brokenByDisk: FindOutcome = (table) =>
+  when(table.isViolated && hasLostDisk(table) && !hasUnsafeRules(table) && !hasTooManyLied(table));
+
+export const diskRefilled: FindOutcome = (table) => {
+  const loss = table.history.events.findLast((event) => event.kind === 'restarted' && event.isDiskLost);
+  const voter = table.up.find(({ id }) => loss?.kind === 'restarted' && id === loss.node);
+  if (loss === undefined || voter === undefined || table.isViolated) return null;
+  const earlier = listCommitted(table).findLast(({ seenMs }) => seenMs < loss.seenMs);
+  return when(isSettled(table) && voter.observation.commitIndex >= (earlier?.index ?? 1), earlier?.text);
 };
 
 /* Broadcasts and Paxos */
@@ -208,6 +233,17 @@ function findEventMs(
       (event.kind === 'crashed' ? event.nodes.includes(node) : event.node === node),
   );
   return found?.seenMs ?? Number.POSITIVE_INFINITY;
+}
+
+/** Returns whether a player has sent what no correct replica would, and has reached the last phase. */
+function hasFinishedLie({ history }: TableState, { slot, choices }: ManualPlay): boolean {
+  const sent = new Set(choices.flatMap(({ request }) => (request === 'report' ? [] : [request])));
+  const [only] = sent;
+  const isProposed = [...history.proposals.values()].some(
+    ({ sequence, digest }) =>
+      sequence === slot?.sequence && typeof only === 'number' && slot.digests[only].startsWith(digest),
+  );
+  return choices.some(({ phase }) => phase === 'Commit') && (sent.size > 1 || !isProposed);
 }
 
 /** With a second Byzantine node, a commit may be the first half of a violation. */

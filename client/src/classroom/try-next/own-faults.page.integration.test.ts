@@ -114,9 +114,10 @@ test.each([
   await table.finish(...earlier.slice(0, earlier.indexOf(fault)));
   await table.followUntilDone(fault);
   await act(switchProtocol('raft'));
-  for (const phone of table.phones) if (!phone.tab.isOpen) table.bringBack(phone);
   await table.pass(15_000);
   expect((await table.awaitSuggestion())?.experiment.follows).toBeUndefined();
+  for (const phone of table.phones) if (!phone.tab.isOpen) table.bringBack(phone);
+  await table.awaitSuggestion();
   expect(table.listFinished()).not.toContain(repair);
   expect(table.readAnswer()).toBeNull();
 });

@@ -1,4 +1,5 @@
-import type { NodeId } from '@quorate/protocols/core';
+import { type NodeId, noRuleChanges } from '@quorate/protocols/core';
+import { type CounterexampleTopic, getCounterexampleUrl } from '../../app/playground/counterexamples/link.js';
 import { followsTable, getProtocolKind, requireControl } from '../../cluster/cluster.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
@@ -6,17 +7,21 @@ import { markUpNodeName } from '../../ui/text/sentence.js';
 import { type Action, controlRoom, controlRun } from '../../workbench/actions/action.js';
 import { actionText } from '../../workbench/actions/action.text.js';
 import { toggleRoomCode } from '../../workbench/actions/page-actions.js';
-import { adoptStrategy, followProtocol } from '../../workbench/byzantine/actions.js';
-import { hasSharedWork, switchProtocol } from '../../workbench/frame/ProtocolMenu.js';
+import { adoptStrategy, chooseMessages, followProtocol } from '../../workbench/byzantine/actions.js';
+import { hasSharedWork, startRun, switchProtocol } from '../../workbench/frame/ProtocolMenu.js';
 import { partitionNodes, restoreAllLinks } from '../../workbench/inspector/actions.js';
 import { continueWithout } from '../../workbench/membership/actions.js';
 import { membershipText } from '../../workbench/membership/text.js';
+import { openRules } from '../../workbench/rules/actions.js';
+import { replaceRules } from '../../workbench/rules/describe-rules.js';
+import { rulesText } from '../../workbench/rules/text.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import { getCurrentGroup, getPresets } from '../../workbench/stores/room.js';
 import { openLabs } from '../groups/actions.js';
 import { lastOpenedSpare, openSpareInTab, reopenHolder } from '../spares/actions.js';
 import type { Suggestion } from './choose-suggestion.js';
-import { type Experiment, identify } from './experiments.js';
+import type { Experiment } from './experiment.js';
+import { identify } from './experiments.js';
 import type { LeaderStep, LieStep, Repair, Step } from './steps.js';
 import { lacksQuorum } from './table-facts.js';
 import { isDown, isSpare, type TableState, type Voter } from './table-state.js';
@@ -35,6 +40,8 @@ export type Presentation = {
   readonly isAutomatic?: boolean;
   /** True if the table is busy with something of its own, so that the card asks for nothing. */
   readonly isQuiet?: boolean;
+  /** True if the button starts to choose a node's messages, and so must stay in view while a friend chooses theirs. */
+  readonly joinsPlay?: boolean;
 };
 
 type StepPresentation = Omit<Presentation, 'question'> & Partial<Pick<Presentation, 'question'>>;
@@ -81,10 +88,19 @@ function presentStep(stores: Stores, table: TableState, suggestion: Suggestion):
       return { instruction: steps.invite, action: inviteOnce(identify(experiment)) };
     case 'chooseLab':
       return { instruction: steps.chooseLab, action: openLabs };
+    case 'openRules':
+      return { instruction: steps.openRules, action: openRules };
+    case 'explore':
+      return presentChallenge(table, step.topic);
     case 'startOver':
-      return startRun(stores, table.protocol, steps.startOver, actionText.value.startOver);
+      return presentNewRun(stores, table.protocol, steps.startOver, actionText.value.startOver);
     case 'switch':
-      return startRun(stores, step.protocol, steps.switch(getProtocolName(step.protocol)), buttons.switch);
+      return presentNewRun(
+        stores,
+        step.protocol,
+        steps.switch(getProtocolName(step.protocol)),
+        buttons.switch,
+      );
     case 'submit':
       return presentSubmit(stores, table, step);
     case 'race':
@@ -101,9 +117,9 @@ function presentStep(stores: Stores, table: TableState, suggestion: Suggestion):
         action: relabel(partitionNodes(step.nodes), buttons.partition),
       };
     case 'crash':
-      return presentNodeStep(stores, 'crash', step.nodes, '', (own) =>
-        controlRun((control) => Promise.all(own.map((node) => control.crash(node)))),
-      );
+    case 'play':
+    case 'wipe':
+      return presentOwnAction(stores, step.kind, step.nodes);
     case 'restart':
       return {
         instruction:
@@ -247,7 +263,8 @@ function presentSetUp(
   return {
     ...offerQuietly(experiment, text.setUp[only && kinds.length === 1 ? only : 'several']),
     action: { label: () => text.buttons.setUp, perform },
-    ...(kinds.includes('startOver') && hasSharedWork(stores) && { confirmation: text.buttons.erase }),
+    ...((only === 'startOver' || only === 'restoreRules') &&
+      hasSharedWork(stores) && { confirmation: text.buttons.erase }),
   };
 }
 
@@ -257,6 +274,8 @@ async function repair(stores: Stores, { protocol }: TableState, step: Repair): P
       return restoreAllLinks.perform(stores, null);
     case 'startOver':
       return switchProtocol(protocol).perform(stores, null);
+    case 'restoreRules':
+      return startRun(stores, protocol, replaceRules(stores.cluster.status.value.options, noRuleChanges));
     case 'restart':
       return Promise.all(step.nodes.map((node) => requireControl(stores.cluster).restart(node)));
     case 'stopLying':
@@ -276,10 +295,44 @@ function presentLie(stores: Stores, table: TableState, step: LieStep): StepPrese
   });
 }
 
+function presentChallenge(
+  { protocol }: TableState,
+  topic: CounterexampleTopic | undefined,
+): StepPresentation {
+  const { explore } = tryNextText.value.steps;
+  if (topic === undefined) return { instruction: explore.messages };
+  const showMe: Action = {
+    label: () => `${rulesText.value.showMe} ↗`,
+    // Leaving this page would crash its node.
+    perform: () => window.open(getCounterexampleUrl(protocol, topic), '_blank', 'noopener'),
+  };
+  return {
+    instruction: topic === 'empty-disk' ? explore.disks : explore.rule,
+    ...(topic !== 'joint-consensus' && { action: showMe }),
+  };
+}
+
+const nodeActions = {
+  crash: (node: NodeId) => controlRun((control) => control.crash(node)),
+  play: (node: NodeId) => chooseMessages(node).perform,
+  wipe: (node: NodeId) => controlRun((control) => control.restart(node, { emptyDisk: true })),
+};
+
+function presentOwnAction(
+  stores: Stores,
+  kind: keyof typeof nodeActions,
+  nodes: readonly NodeId[],
+): StepPresentation {
+  const presentation = presentNodeStep(stores, kind, nodes, '', (own) => async () => {
+    for (const node of own) await nodeActions[kind](node)(stores, null);
+  });
+  return { ...presentation, joinsPlay: kind === 'play' && presentation.action !== undefined };
+}
+
 /** People break their own nodes, so that everyone at the table has a part. Any member acts for a spare. */
 function presentNodeStep(
   { room, roster }: Stores,
-  kind: 'crash' | LieStep['kind'],
+  kind: 'crash' | 'play' | 'wipe' | LieStep['kind'],
   nodes: readonly NodeId[],
   value: string,
   actFor: (own: readonly NodeId[]) => Action['perform'],
@@ -296,7 +349,12 @@ function presentNodeStep(
   };
 }
 
-function startRun(stores: Stores, protocol: string, instruction: string, label: string): StepPresentation {
+function presentNewRun(
+  stores: Stores,
+  protocol: string,
+  instruction: string,
+  label: string,
+): StepPresentation {
   return {
     instruction,
     action: relabel(switchProtocol(protocol), label),

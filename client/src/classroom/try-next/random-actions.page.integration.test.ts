@@ -36,6 +36,7 @@ function actAtRandom(table: SuggestedTable, pick: Pick): void {
     submit: () => commands.sendMessage(pick(['pizza', 'tea'])),
     crash: () => commands.act(() => tab.quorate.crash(pick(voters))),
     restart: () => commands.act(() => tab.quorate.restart(pick(voters))),
+    emptyDisk: () => commands.act(() => tab.quorate.restart(pick(voters), { emptyDisk: true })),
     partition: () => performAction(partitionNodes([...new Set([pick(voters), pick(voters)])]), stores),
     heal: () => commands.act(() => tab.quorate.faults.clear()),
     pause: () => performAction(togglePause, stores),
@@ -56,8 +57,7 @@ function actAtRandom(table: SuggestedTable, pick: Pick): void {
   act();
 }
 
-// In seed 22, a follower has lied before the leader does.
-const fixedSeeds = isFull ? Array.from({ length: 40 }, (_, i) => i) : [0, 1, 22];
+const fixedSeeds = isFull ? Array.from({ length: 40 }, (_, i) => i) : [0, 2, 8, 15];
 
 test.each(listSeeds(fixedSeeds, 20))(
   'seed %i: after random actions, every phone shows the same suggestion, which leads to its outcome',
@@ -74,7 +74,9 @@ test.each(listSeeds(fixedSeeds, 20))(
       }
       await table.pass(noticeMs);
       const suggestion = await table.awaitSuggestion();
-      if (suggestion !== null) await table.followUntilDone(identify(suggestion.experiment));
+      // A page that has missed a crash may offer a repair that turns out to answer nothing.
+      if (suggestion?.experiment.follows) await table.follow();
+      else if (suggestion !== null) await table.followUntilDone(identify(suggestion.experiment));
     }
   },
 );

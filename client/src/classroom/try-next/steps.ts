@@ -1,10 +1,12 @@
 import type { NodeId } from '@quorate/protocols/core';
-import { lacksQuorum } from './table-facts.js';
+import type { CounterexampleTopic } from '../../app/playground/counterexamples/link.js';
+import { hasDecided, hasLostDisk, lacksQuorum } from './table-facts.js';
 import { isDown, isSpare, type TableState, type Voter } from './table-state.js';
 
 /** A step that clears a fault. */
 export type Repair =
   | { readonly kind: 'heal' | 'startOver' }
+  | { readonly kind: 'restoreRules' }
   | { readonly kind: 'restart'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'stopLying'; readonly nodes: readonly NodeId[] };
 
@@ -28,8 +30,10 @@ export type LeaderStep = {
 export type Step =
   /** `watch` awaits an experiment's outcome, and `wait` a cluster that is ready for its action. */
   | { readonly kind: 'watch' | 'wait' | 'paused' }
-  | { readonly kind: 'invite' | 'chooseLab' }
-  | Exclude<Repair, { readonly kind: 'stopLying' }>
+  | { readonly kind: 'invite' | 'chooseLab' | 'openRules' }
+  /** The table finds its own way. `topic` is the counterexample that shows one. */
+  | { readonly kind: 'explore'; readonly topic?: CounterexampleTopic }
+  | Exclude<Repair, { readonly kind: 'stopLying' | 'restoreRules' }>
   /** The table is busy with faults of its own. One press clears those that would spoil the experiment. */
   | { readonly kind: 'setUp'; readonly repairs: readonly Repair[] }
   | { readonly kind: 'switch'; readonly protocol: string }
@@ -37,7 +41,7 @@ export type Step =
   | { readonly kind: 'submit'; readonly value: number; readonly node?: NodeId }
   /** Two nodes propose different values at the same instant. */
   | { readonly kind: 'race'; readonly nodes: readonly NodeId[] }
-  | { readonly kind: 'partition' | 'crash'; readonly nodes: readonly NodeId[] }
+  | { readonly kind: 'partition' | 'crash' | 'play' | 'wipe'; readonly nodes: readonly NodeId[] }
   | LieStep
   | LeaderStep
   /** An absent person returns, with the `spares` in their tab. If `isOptional`, the table may go on without them. */
@@ -60,7 +64,7 @@ export function isWaiting({ kind }: Step): boolean {
 }
 
 export function isRepair(step: Step | Repair): step is Repair {
-  return ['heal', 'startOver', 'restart', 'stopLying'].includes(step.kind);
+  return ['heal', 'startOver', 'restoreRules', 'restart', 'stopLying'].includes(step.kind);
 }
 
 /** Returns the spares among some voters or, if there are none, the people. */
@@ -104,6 +108,12 @@ export function fixedVoters({ isChangingVoters }: TableState): Step | null {
 
 /** Nothing within a run repairs a violation. */
 export const noViolation: Need = ({ isViolated }) => (isViolated ? { kind: 'startOver' } : null);
+
+export const standardRules: Need = ({ changedRules }) => (changedRules ? { kind: 'restoreRules' } : null);
+
+export const intactDisks: Need = (table) => (hasLostDisk(table) ? { kind: 'startOver' } : null);
+
+export const anEarlierValue: Need = (table) => (hasDecided(table) ? null : submit(table, 0));
 
 /** Returns the condition that only the voters that `isWanted` are Byzantine. */
 export function correctExcept(isWanted: (voter: Voter, table: TableState) => boolean): Need {

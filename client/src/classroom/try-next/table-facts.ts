@@ -1,5 +1,6 @@
 import { isLeader } from '@quorate/protocols/core';
 import { findConnectedComponents, isLinkCut } from '../../api/majorities.js';
+import { isUnsafe } from '../../workbench/rules/describe-rules.js';
 import { isDown, isSpare, type TableState, type Voter } from './table-state.js';
 
 /* What holds at a table now. Both the steps and the outcomes of experiments depend on it. */
@@ -66,6 +67,23 @@ export function colludes({ strategies }: Voter): boolean {
   return strategies.join() === 'colluding';
 }
 
+export function isPlayed({ strategies }: Voter): boolean {
+  return strategies.includes('manual');
+}
+
+export function hasLostDisk({ voters }: TableState): boolean {
+  return voters.some((voter) => voter.hasLostDisk);
+}
+
+export function hasUnsafeRules({ changedRules }: TableState): boolean {
+  return changedRules !== undefined && isUnsafe(changedRules);
+}
+
+/** Returns whether more nodes have lied in this run than the protocol tolerates. */
+export function hasTooManyLied({ voters, byzantineTolerated }: TableState): boolean {
+  return voters.filter(({ hasLied }) => hasLied).length > byzantineTolerated;
+}
+
 /** Returns the first backup that sends false votes. */
 export function findLyingBackup(table: TableState): Voter | undefined {
   return listFollowers(table).find(
@@ -117,4 +135,18 @@ export function findSpread({ history, voters, up, hasValueInFlight, protocol }: 
     wasRelayed: deliveries.some((delivery) => (delivery?.relayedBy ?? sender.id) !== sender.id),
     isUnderWay: missing > 0 && (isSending || canBeRelayed || hasValueInFlight),
   };
+}
+
+/** Returns the primary, and as many backups as it needs to give two correct replicas conflicting quorums. */
+export function listColluders(table: TableState): readonly Voter[] {
+  const { leader, voters, quorum } = table;
+  // Two quorums must overlap only in colluders, who also follow the protocol until they can block a quorum.
+  const count = Math.max(2 * quorum - voters.length, voters.length - quorum + 1);
+  // That many backups force view changes until one of them is the primary.
+  if (voters.filter(colludes).length === count) return voters.filter(colludes);
+  // With the earlier Byzantine nodes as colluders, the table need not start over.
+  const rank = (voter: Voter): number => Number(colludes(voter)) + Number(voter.hasLied);
+  const backups = listFollowers(table).toSorted((a, b) => rank(b) - rank(a));
+  const hasEnough = backups.filter(({ hasLied }) => hasLied).length >= count;
+  return [...(leader && !hasEnough ? [leader] : []), ...backups].slice(0, count);
 }

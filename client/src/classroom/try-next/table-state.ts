@@ -1,12 +1,15 @@
 import type { NodeId, Observation } from '@quorate/protocols/core';
+import { findManifest } from '@quorate/protocols/manifest';
+import type { ManualPlay } from '@quorate/runtime/faults';
 import { isTabResponding } from '../../api/availability.js';
-import { getQuorumSize } from '../../api/majorities.js';
+import { type ChangedRules, findChangedRules, getQuorumSize } from '../../api/majorities.js';
 import type { ActiveFault, ByzantineBehaviourName, NodeInfo } from '../../api/types.js';
 import { emptyNarration, type Narration } from '../../cluster/state/narration/narration-state.js';
 import { findLeader, type NodeKnowledge } from '../../room/observation/index.js';
 import { isMobileDevice } from '../../ui/platform/device.js';
 import { listAnnouncements } from '../../workbench/announcements.js';
 import { findWaitingCommand } from '../../workbench/headline/own-command.js';
+import { findLockedActivity } from '../../workbench/rules/actions.js';
 import { isViolationAnnounced } from '../../workbench/safety/displayed-safety.js';
 import type { Stores } from '../../workbench/stores/index.js';
 import { getCurrentGroup, getRoomInfo, isStudyGroup, showsTable } from '../../workbench/stores/room.js';
@@ -29,6 +32,12 @@ export type Voter = {
   readonly strategies: readonly ByzantineBehaviourName[];
   /** True if it is Byzantine, or has been in this run. */
   readonly hasLied: boolean;
+  /** True if somebody has chosen its messages in this run. */
+  readonly wasPlayed: boolean;
+  /** Those choices, which only their author's page knows. */
+  readonly play: ManualPlay | undefined;
+  /** True if it has been restarted with an empty disk in this run. */
+  readonly hasLostDisk: boolean;
   /** When this page saw its latest strategy begin, on its own clock. */
   readonly byzantineSinceMs: number;
 };
@@ -48,6 +57,11 @@ export type TableState = {
   readonly up: readonly RunningVoter[];
   readonly leader: RunningVoter | undefined;
   readonly quorum: number;
+  /** Undefined if the run has the standard rules. */
+  readonly changedRules: ChangedRules | undefined;
+  readonly areRulesLocked: boolean;
+  /** The number of Byzantine nodes that the protocol tolerates. */
+  readonly byzantineTolerated: number;
   readonly linkFaults: readonly ActiveFault[];
   readonly isPaused: boolean;
   readonly isViolated: boolean;
@@ -80,6 +94,7 @@ export function readTableState(stores: Stores): TableState | null {
   // A hidden tab does not update its view, but must still record what its user does in another tab.
   const isViewCurrent = view.run === run && globalThis.document?.hidden !== true;
   const nodeTable = isViewCurrent ? view.narration.nodeTable : cluster.readNodes(run);
+  const safety = viewStore.safety.value?.run === run ? viewStore.safety.value : null;
   const announcements = listAnnouncements(stores);
   const voters = status.voters.toSorted().map((id): Voter => {
     const tab = roster.tab(id);
@@ -93,6 +108,9 @@ export function readTableState(stores: Stores): TableState | null {
       observation: nodeTable.get(id)?.observation ?? null,
       strategies: own.map(({ strategy }) => strategy),
       hasLied: announcements.some(({ node }) => node === id),
+      wasPlayed: announcements.some(({ node, strategy }) => node === id && strategy === 'manual'),
+      play: own.find(({ play }) => play !== undefined)?.play,
+      hasLostDisk: safety?.lostDisks.includes(id) ?? false,
       byzantineSinceMs: Math.max(...own.map(({ seenMs }) => seenMs)),
     };
   });
@@ -101,7 +119,6 @@ export function readTableState(stores: Stores): TableState | null {
   const hasValueInFlight = [...view.flights.values()].some(
     ({ to, info }) => info.entries > 0 && up.some(({ id }) => id === to),
   );
-  const safety = viewStore.safety.value;
   const waitingValue = findWaitingCommand(stores);
   return {
     run,
@@ -110,11 +127,14 @@ export function readTableState(stores: Stores): TableState | null {
     up,
     leader,
     quorum: getQuorumSize(protocol, voters.length, status.options),
+    changedRules: findChangedRules(protocol, status.options, voters.length),
+    areRulesLocked: findLockedActivity(stores) !== undefined,
+    byzantineTolerated: findManifest(protocol)?.faultModel.maxByzantineNodes?.(voters.length) ?? 0,
     linkFaults: cluster.faults.value.filter(({ fault }) => fault.kind !== 'clock'),
     isPaused: status.paused,
     isViolated:
       isViolationAnnounced(stores) ||
-      (safety?.run === run && safety.invariants.some(({ verdict }) => verdict === 'violated')),
+      safety?.invariants.some(({ verdict }) => verdict === 'violated') === true,
     isChangingVoters: status.incoming.length + status.learners.length > 0,
     hasPendingCommand:
       hasValueInFlight ||

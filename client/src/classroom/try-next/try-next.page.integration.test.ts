@@ -96,7 +96,7 @@ test('declining a protocol skips all of its experiments', async () => {
   const offer = (await table.awaitSuggestion()) ?? expect.fail('no suggestion');
   expect(offer.step).toEqual({ kind: 'switch', protocol: 'pbft' });
   performAction(skipSuggestion(offer), table.anyone.stores);
-  expect((await table.awaitSuggestion())?.step).toEqual({ kind: 'chooseLab' });
+  expect((await table.awaitSuggestion())?.step).toEqual({ kind: 'openRules' });
 });
 
 test('a table whose primary has lied first can still do the experiment with a lying backup', async () => {
