@@ -69,7 +69,10 @@ export function isUnsafe(rules: ChangedRules): boolean {
 export function describeUnsafeRules(rules: ChangedRules): string {
   const { cause } = rulesText.value;
   const [names, quorum] = [nameDisabledRules(rules), judgeChangedQuorum(rules)];
+  const count = names.length + Number(quorum?.isSafe === false);
   return joinSentences(
+    // A violation does not show which of several changes has caused it.
+    count > 1 ? cause.several : '',
     names.length > 0 ? cause.rulesOff(names) : '',
     quorum?.isSafe === false ? cause.quorum(listSizes(quorum), rules.nodes) : '',
   );

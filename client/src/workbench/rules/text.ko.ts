@@ -66,6 +66,7 @@ export const ruleChanges: typeof rulesText.value = {
     safeQuorum: (sizes, nodes) => `바뀐 정족수: ${formatSizes(sizes, nodes)}(안전함).`,
   },
   cause: {
+    several: '가능한 원인:',
     rulesOff: sayOff,
     quorum: (sizes, nodes) => `정족수가 ${formatSizes(sizes, nodes)}뿐입니다.`,
   },

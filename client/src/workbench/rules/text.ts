@@ -79,6 +79,7 @@ export const rulesText = defineText('ruleChanges', {
       `Changed quorum: ${formatSizes(sizes, nodes)} (safe).`,
   },
   cause: {
+    several: 'Possible causes:',
     rulesOff: sayOff,
     quorum: (sizes: readonly number[], nodes: number) => `A quorum is only ${formatSizes(sizes, nodes)}.`,
   },
