@@ -2,8 +2,11 @@ import { judgeQuorums, noRuleChanges, type QuorumSizes } from '@quorate/protocol
 import { describe, expect, test } from 'vitest';
 import { openPlayground, usePlaygroundBrowser } from '../../../testing/live/playground-page.js';
 import { requireProtocol } from '../../api/validation.js';
+import { RecordedCluster } from '../../cluster/recorded-cluster.js';
+import { parseRecording, serialiseRecording } from '../../cluster/recordings/json-lines.js';
 import { switchProtocol } from '../frame/ProtocolMenu.js';
 import { chooseHeadline } from '../headline/choose-headline.js';
+import { buildRecording } from '../recordings/build-recording.js';
 import { findRunRules } from '../run-protocol.js';
 import { changeRules, findSituationObstacle } from './change-rules.js';
 import { describeRules, explainQuorum } from './describe-rules.js';
@@ -23,7 +26,7 @@ async function openRaft() {
   return { now, pass, readNoticeAfter };
 }
 
-test('Start over and a link keep the changed rules, and another protocol resets them', async () => {
+test('Start over, a link and a recording keep the changed rules, and another protocol resets them', async () => {
   const { now, pass, readNoticeAfter } = await openRaft();
   const start = (protocol: string) => switchProtocol(protocol).perform(now().stores, null);
   const change = () =>
@@ -31,6 +34,8 @@ test('Start over and a link keep the changed rules, and another protocol resets 
   const notice = expect.stringMatching(/^Unsafe: “.+” is off\. Changed quorum: 4 of 4 \(safe\)\.$/);
   expect(await readNoticeAfter(change())).toEqual(notice);
   expect(await readNoticeAfter(start('raft'))).toEqual(notice);
+  const recording = parseRecording(serialiseRecording(buildRecording(now().stores)).join('\n'));
+  expect(findRunRules(new RecordedCluster(recording.recorded))).toEqual(findRunRules(now().cluster));
   await pass(3_000);
   expect(findRunRules((await openPlayground(4)).now().stores.cluster)).toEqual(findRunRules(now().cluster));
   expect(await readNoticeAfter(start('paxos'))).toBeUndefined();

@@ -5,6 +5,7 @@ import { QrCode } from '../../../ui/QrCode.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { joinUserTexts } from '../../../ui/text/direction.js';
 import { ActionButton } from '../../../workbench/actions/action.js';
+import { describeRules } from '../../../workbench/rules/describe-rules.js';
 import { RulesNotice } from '../../../workbench/rules/RulesNotice.js';
 import { rulesText } from '../../../workbench/rules/text.js';
 import { type Stores, useRoom, useStores } from '../../../workbench/stores/index.js';
@@ -65,6 +66,9 @@ export function Overview({ assignment }: { readonly assignment: GroupAssignment 
     );
   const showsLogs = activity.kind === 'protocol' && !isProjector;
   const rows = getGroups(room).map((group) => ({ group, status: describe(group) }));
+  // The projector has no space to repeat in every row what all groups have in common.
+  const rules = rows.flatMap(({ group }) => (group.report?.run ? [group.report.run.rules] : []));
+  const sharesRules = !showsLogs && new Set(rules.map((each) => each && describeRules(each).text)).size === 1;
   const stuckCount = rows.filter(({ status }) => status.kind === 'stuck').length;
   const caption = [
     situation === undefined
@@ -83,9 +87,10 @@ export function Overview({ assignment }: { readonly assignment: GroupAssignment 
       title={redact(situation ? getSituationQuestion(situation) : describeActivity(activity).title)}
       controls={<Controls activity={activity} />}
     >
+      {sharesRules && <RulesNotice rules={rules[0]} />}
       <ul class={showsLogs ? 'group-clusters' : `group-rows ${density}`} aria-label={text.allGroups}>
         {rows.map((row) => (
-          <GroupRow key={row.group.number} activity={activity} showsLogs={showsLogs} {...row} />
+          <GroupRow key={row.group.number} activity={activity} {...{ showsLogs, sharesRules, ...row }} />
         ))}
       </ul>
       <LabHint activity={activity} />
@@ -141,7 +146,12 @@ function GroupRow({
   group,
   status,
   showsLogs,
-}: GroupRowProps & { readonly status: GroupStatus; readonly showsLogs: boolean }) {
+  sharesRules,
+}: GroupRowProps & {
+  readonly status: GroupStatus;
+  readonly showsLogs: boolean;
+  readonly sharesRules: boolean;
+}) {
   const stores = useStores();
   const { number, members, report } = group;
   const names = formatMemberNames(stores.room, members);
@@ -184,8 +194,10 @@ function GroupRow({
       <div class="group-status">
         <p>{status.headline}</p> {status.detail !== '' && <p>{status.detail}</p>}{' '}
         {status.remedy !== undefined && <p>→ {status.remedy}</p>}
-        {logs === null && <RulesNotice rules={report?.run?.rules} lostDisks={report?.run?.lostDisks} />}
+          <RulesNotice rules={report?.run?.rules} lostDisks={report?.run?.lostDisks} />
+        )}
       </div>
+        {logs === null && !sharesRules && (
     </li>
   );
 }
