@@ -12,12 +12,14 @@ test('Restart with an empty disk erases the stored log, which a reload does not 
 }) => {
   test.slow();
   const bar = page.locator('.action-bar');
-  const readOwnLog = () =>
-    page.evaluate(() => window.quorate?.status().nodes[window.quorate.nodeId() ?? '']?.observation.lastIndex);
   await page.goto(server.url);
   await page.getByRole('button', { name: 'Start a cluster' }).click();
-  await expect.poll(readOwnLog, patiently).toBeGreaterThan(0);
+  await expect(page.getByRole('region', { name: 'Narration' })).toContainText('leader', patiently);
+  await bar.getByRole('button', { name: 'tea', exact: true }).click();
   const id = await page.evaluate(() => window.quorate.nodeId());
+  const readOwnLog = () =>
+    page.evaluate((node) => window.quorate.status().nodes[node]?.observation.lastIndex, id);
+  await expect.poll(readOwnLog, patiently).toBeGreaterThan(0);
   // No leader can repair the log during a pause.
   await page.evaluate(async () => {
     await window.quorate.pause();

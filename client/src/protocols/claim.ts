@@ -91,6 +91,7 @@ export type ClusterClaims = {
   left: 'nodes';
   restarted: 'nodes';
   'disk-lost': 'nodes';
+  'state-forgotten': 'nodes';
   back: 'nodes';
   isolated: 'nodes';
   partitions: 'count';
@@ -327,10 +328,8 @@ export type ViolationClaims = {
   'voted-for-both': 'nodes' | 'needed' | 'of' | 'tolerated';
   lied: 'nodes' | 'of' | 'tolerated';
   'were-byzantine': 'nodes' | 'of' | 'tolerated';
-  /** How the protocol's fault model regards the lost disks of `nodes`. */
-  'disk-fault': 'nodes' | 'of' | 'tolerated';
   /** Names lost disks as the cause of a violation. */
-  'lost-disks': 'nodes' | 'of' | 'tolerated';
+  'lost-disks': 'nodes';
   accused: 'count' | 'isSigned';
   'unsafe-rules': 'rules';
   'program-problem': 'problem';

@@ -138,14 +138,14 @@ test('a lost disk is on the timeline, and is named as the cause of a lost entry'
   await act(quorate.restart(idOf('Kim'), { emptyDisk: true }));
   expect(readTimeline(stores).at(-1)).toBe('Kim restarted with an empty disk.');
   expect(readHeadline(stores)).toMatch(/^Your node has lost its disk/);
-  expect(readReason()).toBe('A lost disk is outside Raft’s fault model.');
+  expect(readReason()).toMatch(/^It restarted without anything/);
   expect(quorate.safety()?.invariants.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
 
   for (const name of ['Ada', 'Tomás', 'Kim']) await act(quorate.crash(idOf(name)));
   await act(quorate.faults.clear());
   await act(quorate.restart(idOf('Kim'), { emptyDisk: true }));
   expect(chooseHeadline(stores)?.isViolation).toBe(true);
-  expect(readReason()).toMatch(/Kim lost its disk\. A lost disk is outside Raft’s fault model\.$/);
+  expect(readReason()).toMatch(/Kim lost its disk\.$/);
   // A recording may begin after the loss.
   const [lostDisks, recorded] = [[idOf('Kim')], { ...buildRecording(stores), events: [] }];
   const opened = parseRecording(serialiseRecording(recorded).join('\n')).recorded;

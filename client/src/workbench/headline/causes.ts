@@ -8,7 +8,6 @@ import { localToClusterTime } from '../../cluster/state/view-state/clock.js';
 import type { Claim } from '../../protocols/claim.js';
 import type { NarratedRun, Progress } from '../../protocols/protocol-view.js';
 import { findChange, simultaneousMs } from '../run-changes.js';
-import { describeDiskFault } from '../safety/lost-disks.js';
 import type { Stores } from '../stores/index.js';
 
 /** An action that starts an episode. */
@@ -115,8 +114,7 @@ function findOutage({ state: { narration } }: NarratedRun, node: NodeId): Outage
   return { node, kind: change.kind === 'back' ? 'back' : restart, seenMs: change.atMs, sinceMs };
 }
 
-function listOutages(stores: Stores, run: NarratedRun): readonly Cause[] {
-  const { roster, cluster } = stores;
+function listOutages({ roster, cluster }: Stores, run: NarratedRun): readonly Cause[] {
   const all = roster.nodes.value
     .flatMap((node) => findOutage(run, node) ?? [])
     .filter(
@@ -137,7 +135,7 @@ function listOutages(stores: Stores, run: NarratedRun): readonly Cause[] {
       isFault,
       returned: isFault ? [] : nodes,
       ...(kind === 'disk-lost' && {
-        explain: () => ({ why: [{ kind: 'disk-fault', ...describeDiskFault(stores, nodes) }] }),
+        explain: () => ({ why: [{ kind: 'state-forgotten', nodes }] }),
       }),
     };
   });

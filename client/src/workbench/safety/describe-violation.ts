@@ -18,7 +18,7 @@ import {
   getDisplayedSafetyReport,
   isViolationAnnounced,
 } from './displayed-safety.js';
-import { describeDiskFault, listLostDisks } from './lost-disks.js';
+import { listLostDisks } from './lost-disks.js';
 import { safetyText } from './text.js';
 
 /** The violations that the user has dismissed, as the key that `identifyViolations` returned. */
@@ -44,7 +44,7 @@ export function describeViolation(stores: Stores): ExplainedClaim | null {
   const rules = findRunRules(cluster);
   const changes: Claim[] = rules && isUnsafe(rules) ? [{ kind: 'unsafe-rules', rules }] : [];
   const lostDisks = listLostDisks(stores);
-  if (lostDisks.length > 0) changes.push({ kind: 'lost-disks', ...describeDiskFault(stores, lostDisks) });
+  if (lostDisks.length > 0) changes.push({ kind: 'lost-disks', nodes: lostDisks });
   // A tab that joined late may lack the reports that prove the violation.
   if (safety === null || violated === undefined)
     return viewStore.past.shown.value === null && isViolationAnnounced(stores)

@@ -1,5 +1,3 @@
-import { toleratesByzantine } from '../../cluster/cluster.js';
-import type { ClaimFields } from '../../protocols/claim.js';
 import type { Stores } from '../stores/index.js';
 
 /** Returns the servers that had been restarted with an empty disk by the displayed time. */
@@ -15,13 +13,4 @@ export function listLostDisks({ viewStore }: Stores<'viewStore'>): readonly stri
     // A loss that is not on the timeline happened before this page's trace begins.
     return first === undefined || first.seenMs <= past.localMs;
   });
-}
-
-/** Returns what a claim about these nodes' lost disks needs to compare them with the fault model. */
-export function describeDiskFault(
-  { cluster, viewStore }: Stores<'cluster' | 'viewStore'>,
-  nodes: readonly string[],
-): Pick<ClaimFields, 'nodes' | 'of' | 'tolerated'> {
-  const tolerated = toleratesByzantine(cluster) ? (viewStore.safety.value?.byzantineTolerated ?? null) : null;
-  return { nodes, of: cluster.status.value.voters.length, tolerated };
 }

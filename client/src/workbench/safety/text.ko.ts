@@ -57,10 +57,6 @@ export const safety: typeof safetyText.value = {
   },
   disk: {
     lost: (names) => `${appendKoreanParticle(names.join(', '), '이/가')} 디스크를 잃었습니다`,
-    model: (protocol, all, tolerated) =>
-      tolerated === null
-        ? `디스크 유실은 ${protocol}의 장애 모델을 벗어납니다.`
-        : `디스크 유실은 비잔틴 장애에 해당하며, 레플리카 ${all}개는 f = ${tolerated}까지 견딥니다.`,
     contradicts: (names) =>
       `${appendKoreanParticle(names.join(', '), '이/가')} 디스크를 잃기 전과 후에 서로 모순된 메시지를 보냈습니다`,
   },

@@ -68,14 +68,10 @@ export const safetyText = defineText('safety', {
       `${all} replicas tolerate only ${formatCount(tolerated, 'Byzantine node')}.`,
     crashesOnly: (protocol: string) => `${protocol} tolerates only crashes.`,
   },
-  /** Text about nodes that were restarted with an empty disk. `tolerated` is null unless the protocol has an f. */
+  /** Text about nodes that were restarted with an empty disk. */
   disk: {
     lost: (names: readonly string[]) =>
       `${joinNames(names)} lost ${pluralize(names.length, 'its disk', 'their disks')}`,
-    model: (protocol: string, all: number, tolerated: number | null) =>
-      tolerated === null
-        ? `A lost disk is outside ${protocol}’s fault model.`
-        : `A lost disk counts as a Byzantine fault, and ${all} replicas tolerate f = ${tolerated}.`,
     contradicts: (names: readonly string[]) =>
       `${joinNames(names)} sent conflicting messages, before and after losing a disk`,
   },

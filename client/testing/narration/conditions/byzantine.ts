@@ -76,8 +76,7 @@ export const violationConditions: Conditions<ViolationClaims> = {
     ),
     isTolerance,
   ],
-  'disk-fault': [haveLostDisks, isTolerance],
-  'lost-disks': [haveLostDisks, isTolerance],
+  'lost-disks': haveLostDisks,
   'were-byzantine': [each(({ wasByzantine }) => wasByzantine), isTolerance],
   accused: ({ count }, real) =>
     count > 0 && count <= real.nodes.filter(({ wasByzantine }) => wasByzantine).length,

@@ -25,6 +25,7 @@ export const clusterConditions: Conditions<ClusterClaims> = {
   restarted: (claim, real) =>
     haveReturned(claim, real) && claim.nodes.every((id) => real.listEvents('started', id).length > 0),
   'disk-lost': (claim, real) => haveReturned(claim, real) && haveLostDisks(claim, real),
+  'state-forgotten': haveLostDisks,
   back: haveReturned,
   isolated: ({ nodes }, real) =>
     nodes.every((id) => real.nodes.every((other) => nodes.includes(other.id) || real.isCut(id, other.id))),

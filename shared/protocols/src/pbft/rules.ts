@@ -260,7 +260,7 @@ export const pbftRules = {
     group: 'extensions',
     source: null,
     reasons: { 'own-vote-unsaved': { outcome: 'held', values: {} } },
-    events: ['started', 'restarted'],
+    events: ['started', 'restarted', 'disk-lost'],
   },
   'learn-commits': {
     group: 'extensions',

@@ -17,7 +17,7 @@ export const raftRules = {
     group: 'always',
     source: ['raft', '5'],
     reasons: {},
-    events: ['started', 'restarted'],
+    events: ['started', 'restarted', 'disk-lost'],
   },
   'save-vote': {
     group: 'always',

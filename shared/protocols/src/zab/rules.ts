@@ -17,7 +17,7 @@ export const zabRules = {
     group: 'always',
     source: ['zab', 'IV'],
     reasons: { 'own-promise-unsaved': { outcome: 'held', values: { epoch: 'number' } } },
-    events: ['started', 'restarted'],
+    events: ['started', 'restarted', 'disk-lost'],
   },
   'one-leader-at-a-time': {
     group: 'always',

@@ -26,6 +26,7 @@ export const clusterSentences = defineText<Sentences<ClusterClaims>>('clusterSen
   left: about('has left', 'have left'),
   restarted: about('has restarted', 'have restarted'),
   'disk-lost': about('has lost its disk', 'have lost their disks'),
+  'state-forgotten': 'It restarted without anything that it had stored or acknowledged.',
   back: about('is back', 'are back'),
   isolated: about('is isolated', 'are isolated'),
   partitions: ({ count }) => `The network has ${count} partitions.`,

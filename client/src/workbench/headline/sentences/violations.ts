@@ -33,12 +33,7 @@ export const violationSentences: Sentences<ViolationClaims> = {
   lied: (claim, voice) => safetyText.value.violation.lied(claim.nodes, describeLimit(claim, voice)),
   'were-byzantine': (claim, voice) =>
     safetyText.value.violation.byzantine(claim.nodes, describeLimit(claim, voice)),
-  'disk-fault': ({ of, tolerated }, { text }) => safetyText.value.disk.model(text.name, of, tolerated),
-  'lost-disks': ({ nodes, of, tolerated }, { text }) =>
-    joinSentences(
-      `${safetyText.value.disk.lost(nodes)}.`,
-      safetyText.value.disk.model(text.name, of, tolerated),
-    ),
+  'lost-disks': ({ nodes }) => `${safetyText.value.disk.lost(nodes)}.`,
   accused: ({ count, isSigned }) =>
     `${safetyText.value.accused[isSigned ? 'signed' : 'unsigned'](null, count)}.`,
   'unsafe-rules': ({ rules }) => describeUnsafeRules(rules),

@@ -25,7 +25,7 @@ export const ballotRules = {
     group: 'storage',
     source: ['paxos-made-simple', '2.5'],
     reasons: {},
-    events: ['started', 'restarted'],
+    events: ['started', 'restarted', 'disk-lost'],
   },
   'save-accepted': { group: 'storage', source: ['paxos-made-simple', '2.5'], reasons: {} },
   'unique-ballots': {
