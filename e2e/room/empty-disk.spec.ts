@@ -11,11 +11,13 @@ test('Restart with an empty disk erases the stored log, which a reload does not 
   server,
 }) => {
   test.slow();
+  const narration = page.getByRole('region', { name: 'Narration' });
   const bar = page.locator('.action-bar');
   await page.goto(server.url);
   await page.getByRole('button', { name: 'Start a cluster' }).click();
-  await expect(page.getByRole('region', { name: 'Narration' })).toContainText('leader', patiently);
+  await expect(narration).toContainText('leader', patiently);
   await bar.getByRole('button', { name: 'tea', exact: true }).click();
+  await expect(narration).toContainText('is committed', patiently);
   const id = await page.evaluate(() => window.quorate.nodeId());
   const readOwnLog = () =>
     page.evaluate((node) => window.quorate.status().nodes[node]?.observation.lastIndex, id);
