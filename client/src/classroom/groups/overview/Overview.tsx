@@ -194,10 +194,10 @@ function GroupRow({
       <div class="group-status">
         <p>{status.headline}</p> {status.detail !== '' && <p>{status.detail}</p>}{' '}
         {status.remedy !== undefined && <p>→ {status.remedy}</p>}
-          <RulesNotice rules={report?.run?.rules} lostDisks={report?.run?.lostDisks} />
-        )}
       </div>
-        {logs === null && !sharesRules && (
+      {logs === null && !sharesRules && (
+        <RulesNotice rules={report?.run?.rules} lostDisks={report?.run?.lostDisks} />
+      )}
     </li>
   );
 }
