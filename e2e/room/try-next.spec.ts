@@ -83,7 +83,7 @@ test('the suggestions alone lead from Start a cluster to two colluding replicas 
   await expect(getCard(page)).toContainText('Can your own lie break PBFT?', patiently);
 });
 
-test('on a phone, the card keeps its place, and can be skipped, hidden and shown again', async ({
+test('on a phone, the card keeps its place, and can be skipped, hidden and shown again, under a top bar that fits', async ({
   page,
   server,
 }) => {
@@ -104,4 +104,12 @@ test('on a phone, the card keeps its place, and can be skipped, hidden and shown
   await page.locator('.top-bar summary').last().click();
   await page.getByRole('button', { name: 'Show suggestions' }).click();
   await expect(card).toContainText('Who will lead next?');
+
+  await page.locator('.protocol-name summary').click();
+  await page.getByRole('button', { name: /^Best-effort broadcast/ }).click();
+  const name = page.locator('.protocol-name summary > .clip');
+  await expect(name).toHaveText('Best-effort broadcast', patiently);
+  expect(await name.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
+  for (const button of await page.locator('.top-bar .button:visible').all())
+    expect((await button.boundingBox())?.height).toBeGreaterThanOrEqual(44);
 });

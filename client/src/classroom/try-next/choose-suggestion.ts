@@ -1,6 +1,7 @@
 import type { Experiment } from './experiment.js';
 import { experiments, identify } from './experiments.js';
 import { isRepair, type Repair, type Step } from './steps.js';
+import { findSpread } from './table-facts.js';
 import type { TableState } from './table-state.js';
 
 export type Suggestion = {
@@ -45,8 +46,8 @@ export function chooseSuggestion(recorded: TableState): Suggestion | null {
   const chosen = candidates.find(({ isSpoiled }) => !isSpoiled) ?? candidates[0];
   if (chosen === undefined) return null;
   // A pause is the easiest way to crash a sender between two of its messages.
-  const isHeldUp = table.isPaused && chosen.step.kind !== 'crash';
-  return isHeldUp ? { ...chosen, step: { kind: 'paused' } } : chosen;
+  const canInterrupt = chosen.step.kind === 'crash' && findSpread(table)?.isUnderWay === true;
+  return table.isPaused && !canInterrupt ? { ...chosen, step: { kind: 'paused' } } : chosen;
 }
 
 /** Returns the ids that skipping a suggestion finishes. Declining another protocol skips all of its experiments. */

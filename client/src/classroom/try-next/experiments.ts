@@ -251,7 +251,8 @@ const playTogether: Plan = {
   act: (table) => {
     const missing = listColluders(table).filter((voter) => !isPlayed(voter));
     if (missing.length === 0) return { kind: 'explore' };
-    return table.leader ? { kind: 'play', nodes: listActors(missing) } : wait;
+    // A page that plays a node shows no card, so one press starts all of that page's nodes.
+    return table.leader ? { kind: 'play', nodes: missing.map(({ id }) => id) } : wait;
   },
   findOutcome: outcomes.brokenByPlayers,
 };

@@ -74,6 +74,12 @@ test('choosing messages counts once they are a lie, and with a friend once agree
   expect(table.readAnswer()).toBe('Your lies together broke PBFT.');
 });
 
+test('a lone visitor plays two nodes after one press', async () => {
+  const table = await startTable('pbft', 'pbft/playTogether', 1);
+  await table.follow();
+  expect((await table.awaitSuggestion())?.step.kind).toBe('explore');
+});
+
 test('a table that has changed a rule is asked for its violation, and gets no answer about standard Raft', async () => {
   const table = await startTable('raft');
   await table.changeRules({ quorumSizes: { quorumSize: 2 } });
@@ -123,7 +129,7 @@ test('one empty disk is refilled, and all of them lose a committed value', async
   const table = await startTable('raft', 'emptyDisk', 3);
   await table.followUntilDone('emptyDisk');
   expect(table.taken).toEqual(['emptyDisk submit', 'emptyDisk wipe']);
-  expect(table.readAnswer()).toBe('It got “pizza” back from the others.');
+  expect(table.readAnswer()).toBe('It got “pizza” back.');
   expect((await table.awaitSuggestion())?.step).toEqual({ kind: 'explore', topic: 'empty-disk' });
   const { quorate } = table.anyone.tab;
   const { voters } = quorate.status();

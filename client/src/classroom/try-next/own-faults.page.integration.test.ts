@@ -86,7 +86,7 @@ test('the card is quiet about faults that fit no experiment, and one press clear
   await act(adoptStrategy(other, 'silent'));
   await table.awaitSuggestion();
   expect(table.read(table.anyone)).toMatchObject({
-    instruction: 'How many nodes must store a value?',
+    instruction: 'Later: How many nodes must store a value?',
     question: 'Set up clears the faults.',
     isQuiet: true,
   });

@@ -245,7 +245,7 @@ function presentReturn(
 /** Returns words that name the next experiment without asking for it. */
 function offerQuietly({ question }: Experiment, note: string): StepPresentation {
   const text = tryNextText.value;
-  return { instruction: text.questions[question], question: note, isQuiet: true };
+  return { instruction: text.later(text.questions[question]), question: note, isQuiet: true };
 }
 
 function presentSetUp(

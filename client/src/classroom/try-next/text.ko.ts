@@ -16,6 +16,7 @@ export const tryNext: typeof tryNextText.value = {
   show: '실험 제안 보기',
   allDone: { instruction: '제안할 실험은 여기까지입니다.', question: '또 무엇을 고장 낼 수 있을까요?' },
   paused: { instruction: '천천히 살펴보세요.', question: '노드나 메시지를 누르면 내용이 보입니다.' },
+  later: (question) => `다음: ${question}`,
   setUp: {
     heal: '준비를 누르면 네트워크를 복구합니다.',
     restart: '준비를 누르면 노드를 재시작합니다.',
@@ -28,7 +29,7 @@ export const tryNext: typeof tryNextText.value = {
   questions: {
     commit: '몇 개의 노드가 저장해야 커밋될까요?',
     invite: '지금은 예비 노드가 친구 자리를 채우고 있습니다.',
-    loseLeader: '다음 리더는 누가 될까요?',
+    loseLeader: '새 리더는 누가 될까요?',
     comeBack: '이전 리더가 다시 리더가 될까요?',
     loseQuorum: '과반수 없이도 커밋할 수 있을까요?',
     regainQuorum: '기다리던 값은 어떻게 될까요?',
@@ -93,8 +94,8 @@ export const tryNext: typeof tryNextText.value = {
     openRules: '규칙 하나를 바꿔 보세요.',
     explore: {
       messages: '누구에게 무엇을 보낼지 고르세요.',
-      rule: '이제 안전성 위반을 일으켜 보세요.',
-      disks: '안전성이 깨질 때까지 디스크를 비워 보세요.',
+      rule: '안전성을 깨 보세요.',
+      disks: '디스크를 더 비워 보세요.',
     },
     startOver: '빈 로그로 새로 시작하세요.',
     switch: (protocol) => `프로토콜을 바꾸세요: ${protocol}`,

@@ -17,6 +17,7 @@ export const tryNextText = defineText('tryNext', {
   show: 'Show suggestions',
   allDone: { instruction: 'That was the last suggestion.', question: 'What else can you break?' },
   paused: { instruction: 'Take your time.', question: 'Select a node or a message to look inside.' },
+  later: (question: string) => `Later: ${question}`,
   /** Says what the button of a quiet card does. */
   setUp: {
     heal: 'Set up heals the network.',
@@ -79,8 +80,7 @@ export const tryNextText = defineText('tryNext', {
     playAlone: () => 'One lying node did not break PBFT.',
     playTogether: () => 'Your lies together broke PBFT.',
     changeRule: () => 'Safety depends on that rule.',
-    emptyDisk: (value) =>
-      value ? `It got “${value}” back from the others.` : 'It copied the log from the others.',
+    emptyDisk: (value) => (value ? `It got “${value}” back.` : 'It got the log back.'),
     loseDisks: () => 'Safety depends on the disks.',
     broadcast: (value) => `The sender sent each copy of “${value}”.`,
     loseBroadcast: (value) => `Not every node got “${value}”.`,
@@ -99,8 +99,8 @@ export const tryNextText = defineText('tryNext', {
     openRules: 'Change a rule.',
     explore: {
       messages: 'Choose who gets what.',
-      rule: 'Now make Safety report a violation.',
-      disks: 'Empty more disks, until Safety fails.',
+      rule: 'Cause a violation.',
+      disks: 'Empty more disks.',
     },
     startOver: 'Start over.',
     switch: (protocol: string) => `Switch to ${protocol}.`,
