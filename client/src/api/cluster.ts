@@ -1,5 +1,5 @@
 import type { InvariantReport } from '@quorate/checkers/traces';
-import type { Observation, SafetyRule } from '@quorate/protocols/core';
+import type { Observation, RuleChanges, SafetyRule } from '@quorate/protocols/core';
 import type { PauseTrigger } from '@quorate/runtime';
 import type { ByzantineBehaviourName, FaultWithId, ManualPlay } from '@quorate/runtime/faults';
 import type { Situation } from '@quorate/runtime/situation';
@@ -160,6 +160,9 @@ export type ClusterStatus = {
    */
   readonly traceCursor: number;
 };
+
+/** How a run differs from its protocol. `nodes` is the number of voters that count towards its quorums. */
+export type ChangedRules = RuleChanges & { readonly protocol: string; readonly nodes: number };
 
 /** An active fault and the number of messages that it has affected. */
 export type ActiveFault = FaultWithId & { readonly affectedCount: number };

@@ -1,8 +1,8 @@
 import type { Situation } from '@quorate/runtime/situation';
 import * as v from 'valibot';
+import type { ChangedRules } from './cluster.js';
 import type { LabProgress } from './labs.js';
 import type { GroupLessonProgress, LessonWording } from './lessons.js';
-import type { ChangedRules } from './majorities.js';
 import type { ReportedVoter } from './reported-nodes.js';
 
 /* Group work: the seating, the activity that the teacher assigns, and what each group reports. */

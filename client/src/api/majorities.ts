@@ -5,7 +5,6 @@ import {
   majority,
   type NodeId,
   quorumOptions,
-  type RuleChanges,
   readRuleChanges,
   safetyRules,
 } from '@quorate/protocols/core';
@@ -13,6 +12,7 @@ import { findManifest } from '@quorate/protocols/manifest';
 import { affectsLink, type FaultWithId } from '@quorate/runtime/faults';
 import * as v from 'valibot';
 import { isNodeUp } from './availability.js';
+import type { ChangedRules } from './cluster.js';
 import type { ActiveFault, ClusterStatus, NodeInfo } from './types.js';
 
 /**
@@ -77,9 +77,6 @@ export function getQuorumSize(protocol: string | null, voterCount: number, optio
   if (manifest === null) return majority(voterCount);
   return judgeQuorums(manifest, voterCount, readRuleChanges(options).quorumSizes).needed;
 }
-
-/** How a run differs from its protocol. `nodes` is the number of voters that count towards its quorums. */
-export type ChangedRules = RuleChanges & { readonly protocol: string; readonly nodes: number };
 
 /** See `GroupRunReport.lostDisks`. */
 export const LostDisksSchema = v.object({

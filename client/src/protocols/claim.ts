@@ -1,6 +1,6 @@
 import type { InvariantVerdict } from '@quorate/checkers/traces';
 import type { NodeId } from '@quorate/protocols/core';
-import type { ChangedRules } from '../api/majorities.js';
+import type { ChangedRules } from '../api/cluster.js';
 import type { ProgramOutput } from '../cluster/state/timeline/timeline-events.js';
 import type { EventFields } from '../ui/text/event-sentences.js';
 

@@ -1,5 +1,4 @@
 import { type NodeId, noRuleChanges } from '@quorate/protocols/core';
-import { type CounterexampleTopic, getCounterexampleUrl } from '../../app/playground/counterexamples/link.js';
 import { followsTable, getProtocolKind, requireControl } from '../../cluster/cluster.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
@@ -13,6 +12,7 @@ import { partitionNodes, restoreAllLinks } from '../../workbench/inspector/actio
 import { continueWithout } from '../../workbench/membership/actions.js';
 import { membershipText } from '../../workbench/membership/text.js';
 import { openRules } from '../../workbench/rules/actions.js';
+import { type CounterexampleTopic, getCounterexampleUrl } from '../../workbench/rules/counterexample-link.js';
 import { replaceRules } from '../../workbench/rules/describe-rules.js';
 import { rulesText } from '../../workbench/rules/text.js';
 import type { Stores } from '../../workbench/stores/index.js';

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/protocols/core';
-import type { CounterexampleTopic } from '../../app/playground/counterexamples/link.js';
+import type { CounterexampleTopic } from '../../workbench/rules/counterexample-link.js';
 import { hasDecided, hasLostDisk, lacksQuorum } from './table-facts.js';
 import { isDown, isSpare, type TableState, type Voter } from './table-state.js';
 

@@ -10,12 +10,12 @@ import {
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { requireProtocol } from '../../api/validation.js';
-import { type CounterexampleTopic, getCounterexampleUrl } from '../../app/playground/counterexamples/link.js';
 import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
 import { getRule } from '../../protocols/rule-book.js';
 import { Button } from '../../ui/Button.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { useStores } from '../stores/index.js';
+import { type CounterexampleTopic, getCounterexampleUrl } from './counterexample-link.js';
 import { areSameRules, explainQuorum } from './describe-rules.js';
 import { rulesText } from './text.js';
 import '../../ui/styles/rule-switch.css';

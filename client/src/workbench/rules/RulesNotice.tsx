@@ -1,4 +1,4 @@
-import type { ChangedRules } from '../../api/majorities.js';
+import type { ChangedRules } from '../../api/cluster.js';
 import { joinSentences } from '../../ui/text/sentence.js';
 import { findRunRules } from '../run-protocol.js';
 import { listLostDisks } from '../safety/lost-disks.js';

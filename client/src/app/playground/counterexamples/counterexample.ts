@@ -1,4 +1,4 @@
-import type { CounterexampleTopic } from './link.js';
+import type { CounterexampleTopic } from '../../../workbench/rules/counterexample-link.js';
 import type { ScriptedRun } from './scripted-run.js';
 
 /** A short run that violates safety if one rule is changed, and that is safe otherwise. */

@@ -195,8 +195,11 @@ function GroupRow({
         <p>{status.headline}</p> {status.detail !== '' && <p>{status.detail}</p>}{' '}
         {status.remedy !== undefined && <p>→ {status.remedy}</p>}
       </div>
-      {logs === null && !sharesRules && (
-        <RulesNotice rules={report?.run?.rules} lostDisks={report?.run?.lostDisks} />
+      {logs === null && (
+        <RulesNotice
+          rules={sharesRules ? undefined : report?.run?.rules}
+          lostDisks={report?.run?.lostDisks}
+        />
       )}
     </li>
   );

@@ -1,5 +1,5 @@
 import type { SafetyRule } from '@quorate/protocols/core';
-import { defaultTabCount, formatRoute } from '../../../ui/platform/routes.js';
+import { defaultTabCount, formatRoute } from '../../ui/platform/routes.js';
 
 /** What a counterexample breaks: a rule, the size of a quorum, or the assumption that a disk survives a crash. */
 export type CounterexampleTopic = SafetyRule | 'quorum' | 'empty-disk';
