@@ -48,14 +48,55 @@ async function play([method, strategy]) {
   await quorate.crash(nodes[0]);
 }
 
+/** Runs in the page. Two replicas are played by hand, and one of them restarts. */
+async function playByHand() {
+  const { quorate } = window;
+  await quorate.speed.set(1);
+  await quorate.stop();
+  await quorate.start({ protocol: 'pbft', options: { pipelineMax: 1, traceRequests: true } });
+  const [primary, partner, ...correct] = quorate.status().voters;
+  const hold = (on) => quorate.breakpoints.add({ action: 'hold', on });
+  const timers = await hold({ event: 'timeout', timer: 'view' });
+  quorate.advance(200);
+  await quorate.faults.add({ kind: 'cut', from: '*', to: primary });
+  for (const value of ['pizza', 'tea']) {
+    void Promise.allSettled([quorate.broadcastAt(correct[value === 'tea' ? 1 : 0], value)]);
+    quorate.advance(400);
+  }
+  const digests = quorate
+    .trace()
+    .flatMap(({ node, code, data }) => (node === partner && code === 'request-queued' ? data.digest : []));
+  await quorate.byzantine.deal([primary, partner], { epoch: 0, sequence: 1, digests });
+  await quorate.faults.clear();
+  for (const [node, phase] of [
+    [primary, 'PrePrepare'],
+    [partner, 'Prepare'],
+    [primary, 'Commit'],
+    [partner, 'Commit'],
+  ]) {
+    const held = await hold({ event: 'send', kind: phase });
+    for (const [request, to] of correct.entries())
+      await quorate.byzantine.choose(node, { phase, to, request });
+    await quorate.breakpoints.remove(held);
+    quorate.advance(600);
+    if (phase !== 'Prepare') continue;
+    await quorate.crash(primary);
+    await quorate.restart(primary);
+  }
+  await quorate.breakpoints.remove(timers);
+  quorate.advance(2_000);
+  await quorate.crash(primary);
+}
+
 async function chooseFromMenu(page, ...labels) {
   await page.getByRole('banner').getByLabel('Menu').click();
   for (const name of labels) await page.getByRole('button', { name }).click();
 }
 
-await mkdir(folder, { recursive: true });
+await mkdir(path.join(folder, 'by-hand'), { recursive: true });
 const browser = await chromium.launch({ executablePath });
-for (const [protocol, choices] of Object.entries(protocols)) {
+for (const [name, choices] of [...Object.entries(protocols), ['by-hand/pbft']]) {
+  const protocol = path.basename(name);
   const page = await browser.newPage({ locale: 'en' });
   await page.route(`${origin}/**`, (route) => {
     const file = new URL(route.request().url()).pathname.replace(/\/$/, '/index.html');
@@ -63,7 +104,7 @@ for (const [protocol, choices] of Object.entries(protocols)) {
   });
   await page.goto(`${origin}/playground/?tabs=4&protocol=${protocol}`);
   await page.getByRole('button', { name: 'Pause' }).waitFor();
-  await page.evaluate(play, choices);
+  await page.evaluate(choices === undefined ? playByHand : play, choices);
   await chooseFromMenu(page, 'Undo…', 'Undo last action');
   await page.waitForFunction(() => history.state?.others.length === 1 && window.quorate.status().paused);
   const paused = page.url();
@@ -84,7 +125,7 @@ for (const [protocol, choices] of Object.entries(protocols)) {
   const embed = await page.getByRole('textbox', { name: 'Embed code' }).inputValue();
   const [link, state] = await page.evaluate(() => [location.href, history.state]);
 
-  const save = (extension, contents) => writeFile(path.join(folder, `${protocol}.${extension}`), contents);
+  const save = (extension, contents) => writeFile(path.join(folder, `${name}.${extension}`), contents);
   await save('json', `${JSON.stringify({ link, embed }, null, 2)}\n`);
   await save('jsonl.gz', gzipSync(recording));
   await save('history', serialize(state));

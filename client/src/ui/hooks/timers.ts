@@ -1,9 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
 
-/** Renders the component again every `everyMs` while the page is visible, for content that depends on the current time. */
-export function usePeriodicRerender(everyMs: number): void {
+/** Renders the component again every `everyMs` while the page is visible, for content that depends on the current time. Null stops that. */
+export function usePeriodicRerender(everyMs: number | null): void {
   const [, setTick] = useState(0);
   useEffect(() => {
+    if (everyMs === null) return undefined;
     const timer = setInterval(() => {
       if (!document.hidden) setTick((tick) => tick + 1);
     }, everyMs);

@@ -1,6 +1,7 @@
 import { isRunActive, toleratesByzantine } from '../../cluster/cluster.js';
 import type { Feature } from '../feature.js';
 import type { Stores } from '../stores/index.js';
+import { showsLessonOrLab } from '../stores/room.js';
 import { canMakeByzantine } from './actions.js';
 import { ByzantineMenu, ByzantineSubmenu } from './ByzantineMenu.js';
 import { listByzantineCauses } from './causes.js';
@@ -27,8 +28,9 @@ export const byzantine: Feature = {
 };
 
 /** Returns whether a node of the running cluster is played by hand, or has been. Its turn may outlast it. */
-function hasBeenPlayed({ cluster }: Stores): boolean {
+function hasBeenPlayed({ cluster, room }: Stores): boolean {
   return (
+    !showsLessonOrLab(room) &&
     cluster.control !== null &&
     isRunActive(cluster) &&
     cluster.byzantineNodes.value.some(({ strategy }) => strategy === 'manual')

@@ -39,11 +39,13 @@ const abandonedAfterMs = 2_000;
 /** The next step appears before its breakpoint is in place, and two moves at once would remove each other's. */
 const isMoving = signal(false);
 
-/** Returns the current table while somebody plays, and null afterwards. Breakpoints and the trace are not signals. */
+/** Returns the current table while somebody chooses messages. Breakpoints and the trace are not signals. */
 function useTable(): Table | null {
   const stores = useStores();
-  usePeriodicRerender(refreshIntervalMs);
-  return listKnownPlayers(stores.cluster).length > 0 && isShowingNow(stores) ? readTable(stores) : null;
+  const hasTurns = listTurns(stores).length > 0;
+  usePeriodicRerender(hasTurns || listKnownPlayers(stores.cluster).length > 0 ? refreshIntervalMs : null);
+  const isPlaying = stores.cluster.byzantineNodes.value.some(({ play, ended }) => play?.holdsAll && !ended);
+  return (hasTurns || isPlaying) && isShowingNow(stores) ? readTable(stores) : null;
 }
 
 export function TurnHeadline() {
@@ -207,13 +209,21 @@ function Choices(
     redact(table.findValue(slot.digests[i]) ?? slot.digests[i].slice(0, 8));
   return (
     <>
-      <ol class="turn-phases">
-        {(phase === 'ViewChange' ? [phase, ...phases] : phases).map((each) => (
-          <li key={each} aria-current={each === phase ? 'step' : undefined}>
-            {phaseNames[each]}
-          </li>
-        ))}
-      </ol>
+      <div class="turn-heading">
+        <ol class="turn-phases">
+          {(phase === 'ViewChange' ? [phase, ...phases] : phases).map((each) => (
+            <li key={each} aria-current={each === phase ? 'step' : undefined}>
+              {phaseNames[each]}
+            </li>
+          ))}
+        </ol>
+        <span class="clip">
+          {[
+            ...(turn.player === stores.roster.self?.id ? [] : [stores.roster.nameOf(turn.player)]),
+            text.sequence(turn.sequence),
+          ].join(' · ')}
+        </span>
+      </div>
       <div class="turn-rows">
         {rows.map(({ to, alternatives, chosen }) => (
           <fieldset key={to} aria-label={text.to(stores.roster.nameOf(to))}>

@@ -24,6 +24,7 @@ export const turn: typeof turnText.value = {
       : `이 노드에는 ${value}의 인증서가 있습니다. 알릴까요, 숨길까요?`,
   newView: (player, view) => `${who(player)} 뷰 ${view}의 프라이머리입니다. 무엇을 보낼까요?`,
   newViewRule: '다른 노드가 준비한 것과 다른 값을 제안해 보세요.',
+  sequence: (sequence) => `순번 ${sequence}`,
   to: (name) => `${name}에게`,
   has: {
     accepted: (value) => `${value} 수락함`,
@@ -51,16 +52,18 @@ export const turn: typeof turnText.value = {
 
 export const turnVerdict: typeof verdictText.value = {
   otherRequest: '다른 요청',
-  broken: '합의가 깨졌습니다.',
+  broken: '일치성이 깨졌습니다.',
   onlyOne: (value, sequence) => `순번 ${sequence}에서는 ${value}만 실행되었습니다.`,
   none: (sequence) => `순번 ${object(String(sequence))} 실행한 정상 노드가 없습니다.`,
   rejected: 'NEW-VIEW가 거부되었습니다.',
-  executed: (names, value, quorum, phase) =>
-    `${topic(names)} 정족수인 ${phase} ${quorum}개를 모아 ${object(value)} 실행했습니다.`,
+  executed: (names, value, quorum) =>
+    `${topic(names)} 정족수인 COMMIT ${quorum}개를 모아 ${object(value)} 실행했습니다.`,
+  executedEarly: (names, value, quorum) =>
+    `${topic(names)} 정족수인 ${quorum}표가 모이자 COMMIT 없이 ${object(value)} 실행했습니다.`,
   learned: (names, value) => `${topic(names)} ${subject(value)} 커밋된 것을 다른 노드를 통해 알았습니다.`,
   committed: (names, value) => `${summarizeNames(names)}에서 ${topic(value)} 커밋되어 앞 순번을 기다립니다.`,
   fewPrepares: (names, value, count, quorum) =>
-    `${summarizeNames(names)}에서 ${topic(value)} PREPARE가 ${quorum}개 필요한데 ${count}개뿐입니다(PRE-PREPARE 포함).`,
+    `${summarizeNames(names)}에서 ${topic(value)} PREPARE를 ${count}개 받았습니다. 프라이머리와 합쳐 정족수 ${object(String(quorum))} 채우려면 ${quorum - 1}개가 필요합니다.`,
   fewCommits: (names, value, count, quorum) =>
     `${summarizeNames(names)}에서 ${topic(value)} 준비되었지만, COMMIT이 ${quorum}개 필요한데 ${count}개뿐입니다.`,
   unproposed: (names) => `${topic(names)} PRE-PREPARE가 없어 투표할 수 없습니다.`,

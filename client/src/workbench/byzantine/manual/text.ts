@@ -30,6 +30,7 @@ export const turnText = defineText('turn', {
       : `This node has a certificate for ${value}. Report it, or hide it?`,
   newView: (player: Player, view: number) => `${is(player)} the primary of view ${view}. Who gets what?`,
   newViewRule: 'Try a value that contradicts what the others have prepared.',
+  sequence: (sequence: number) => `sequence number ${sequence}`,
   to: (name: string) => `to ${name}`,
   has: {
     accepted: (value: string) => `accepted ${value}`,
@@ -63,14 +64,16 @@ export const verdictText = defineText('turnVerdict', {
   onlyOne: (value: string, sequence: number) => `Only ${value} is executed at sequence number ${sequence}.`,
   none: (sequence: number) => `No correct node has executed sequence number ${sequence}.`,
   rejected: 'The NEW-VIEW was rejected.',
-  executed: (names: Names, value: string, quorum: number, phase: string) =>
-    `${summarizeNames(names)} executed ${value} with a quorum of ${formatCount(quorum, phase)}.`,
+  executed: (names: Names, value: string, quorum: number) =>
+    `${summarizeNames(names)} executed ${value} with a quorum of ${formatCount(quorum, 'COMMIT')}.`,
+  executedEarly: (names: Names, value: string, quorum: number) =>
+    `${summarizeNames(names)} executed ${value} without COMMITs, as soon as a quorum of ${quorum} had voted for it.`,
   learned: (names: Names, value: string) =>
     `${summarizeNames(names)} learned from other nodes that ${value} is committed.`,
   committed: (names: Names, value: string) =>
     `At ${summarizeNames(names)}, ${value} is committed and waits for earlier sequence numbers.`,
   fewPrepares: (names: Names, value: string, count: number, quorum: number) =>
-    `At ${summarizeNames(names)}, ${value} got ${formatCount(count, 'PREPARE')} and needs ${quorum}, counting the PRE-PREPARE.`,
+    `At ${summarizeNames(names)}, ${value} got ${formatCount(count, 'PREPARE')} and needs ${quorum - 1}, to make a quorum of ${quorum} with the primary.`,
   fewCommits: (names: Names, value: string, count: number, quorum: number) =>
     `At ${summarizeNames(names)}, ${value} is prepared, but got ${formatCount(count, 'COMMIT')} and needs ${quorum}.`,
   unproposed: (names: Names) => `${summarizeNames(names)} cannot vote without a PRE-PREPARE.`,

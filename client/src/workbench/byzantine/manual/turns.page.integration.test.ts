@@ -78,7 +78,7 @@ test('a primary takes its time, reads what defeated two lies, and is replaced on
   await primary.send('Commit');
   for (const text of [primary.read(), read(other)]) {
     expect(text).toContain('R1 and R2 executed “pizza” with a quorum of 3 COMMITs.');
-    expect(text).toContain('At R3, “tea” got 2 PREPAREs and needs 3');
+    expect(text).toContain('At R3, “tea” got 1 PREPARE and needs 2, to make a quorum of 3');
   }
 
   await primary.nextRequest();

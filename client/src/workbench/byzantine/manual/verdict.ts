@@ -47,7 +47,8 @@ export function describeVerdict(stores: Stores<'roster'>, table: Table, position
   const unproposed = correct.filter(
     (node) => table.up.includes(node) && !reports.some((each) => each.node === node),
   );
-  const groups = groupBy(reports, (each) => describeProgress(table, [{ ...each, node: '' }], words));
+  const current = reports.filter(({ node, phase }) => phase === 'executed' || table.up.includes(node));
+  const groups = groupBy(current, (each) => describeProgress(table, [{ ...each, node: '' }], words));
   return {
     title:
       first !== undefined
@@ -73,10 +74,11 @@ function describeProgress(table: Table, group: Group<SlotReport>, { names, value
   const facts = [names(group), value(digest)] as const;
   if (isLearned) return text.learned(...facts);
   if (phase === 'executed')
-    return text.executed(...facts, quorum, phaseNames[table.hasCommitPhase ? 'Commit' : 'Prepare']);
+    return text[table.hasCommitPhase ? 'executed' : 'executedEarly'](...facts, quorum);
   if (phase === 'committed') return text.committed(...facts);
   if (phase === 'prepared') return text.fewCommits(...facts, commits, quorum);
-  return text.fewPrepares(...facts, prepares, quorum);
+  // The report counts the PRE-PREPARE too, but the node's card does not.
+  return text.fewPrepares(...facts, prepares - 1, quorum);
 }
 
 function explainViolation(table: Table, { epoch }: Position, quorum: number): string {

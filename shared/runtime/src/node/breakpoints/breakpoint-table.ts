@@ -223,7 +223,7 @@ export class BreakpointTable {
 }
 
 function awaitsTurn(turn: TurnEvent, { kind, epoch, summary }: MessageDisplayInfo): boolean {
-  return turn.kinds.includes(kind) && epoch >= turn.epoch && Number(summary['sequence']) >= turn.sequence;
+  return turn.kinds.includes(kind) && epoch >= turn.epoch && summary['sequence'] === turn.sequence;
 }
 
 function matchesMessage(

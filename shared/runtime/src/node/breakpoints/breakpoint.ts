@@ -34,8 +34,8 @@ const holdableEvents = [
 const reportEvent = v.strictObject({ event: v.literal('report') });
 
 /**
- * The turn of a person who plays a node by hand. From this view and sequence number on, every server withholds its
- * timeouts and its messages of these `kinds`.
+ * The turn of a person who plays a node by hand. From this view on, every server withholds its timeouts, and its
+ * messages of these `kinds` about this sequence number.
  */
 const turnEvent = v.strictObject({
   event: v.literal('turn'),
