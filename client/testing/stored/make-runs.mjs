@@ -53,7 +53,10 @@ async function playByHand() {
   const { quorate } = window;
   await quorate.speed.set(1);
   await quorate.stop();
-  await quorate.start({ protocol: 'pbft', options: { pipelineMax: 1, traceRequests: true } });
+  await quorate.start({
+    protocol: 'pbft',
+    options: { pipelineMax: 1, traceRequests: true, retryMaxMs: 300 },
+  });
   const [primary, partner, ...correct] = quorate.status().voters;
   const hold = (on) => quorate.breakpoints.add({ action: 'hold', on });
   const timers = await hold({ event: 'timeout', timer: 'view' });
@@ -61,7 +64,7 @@ async function playByHand() {
   await quorate.faults.add({ kind: 'cut', from: '*', to: primary });
   for (const value of ['pizza', 'tea']) {
     void Promise.allSettled([quorate.broadcastAt(correct[value === 'tea' ? 1 : 0], value)]);
-    quorate.advance(400);
+    quorate.advance(1_000);
   }
   const digests = quorate
     .trace()

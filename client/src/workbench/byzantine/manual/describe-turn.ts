@@ -25,7 +25,7 @@ export function describeTurn(stores: Stores, table: Table): TurnDescription | nu
   if (first === undefined) return null;
   const awaited = [...new Set(due.map(({ player }) => player))];
   if (due.every(({ kinds }) => kinds.length === 0))
-    return { ...describeVerdict(stores, table, first), reason: turnText.value.timersWait, awaited };
+    return { ...describeVerdict(stores, table, first), reason: describeTimers(table, first.epoch), awaited };
   const { othersChoose, othersWait } = turnText.value;
   return {
     title: othersChoose(awaited.map(createNames(stores, table).name)),
@@ -77,8 +77,12 @@ function describeOwnTurn(stores: Stores, table: Table, turn: Turn): TurnDescript
     case 'timers':
       return { lines: [describeWait(table, epoch, name(getPrimary(table, epoch) ?? ''))], awaited };
     case 'result':
-      return { ...describeVerdict(stores, table, turn), reason: text.timersWait, awaited };
+      return { ...describeVerdict(stores, table, turn), reason: describeTimers(table, epoch), awaited };
   }
+}
+
+function describeTimers({ view }: Table, epoch: number): string {
+  return view > epoch ? turnText.value.movedOn(view) : turnText.value.timersWait;
 }
 
 /** Says what the next view still needs. */

@@ -39,6 +39,7 @@ export const turn: typeof turnText.value = {
   nextView: '뷰 변경',
   joinView: (view) => `뷰 ${appendKoreanParticle(String(view), '으로/로')} 이동`,
   timersWait: '타이머가 멈춰 있어 아직 뷰 변경은 없습니다.',
+  movedOn: (view) => `정상 노드는 뷰 ${appendKoreanParticle(String(view), '으로/로')} 넘어갔습니다.`,
   timersRun: '타이머가 다시 갑니다. 요청이 제때 실행되지 않으면 백업이 뷰 변경을 요청합니다.',
   nothingOverdue: (needed) =>
     `밀린 요청이 없고, 정상 노드는 VIEW-CHANGE를 ${needed}개 받아야 뷰 변경에 참여합니다. 뷰를 바꾸려면 프라이머리를 다운시키고 다음 요청으로 넘어가세요.`,

@@ -45,6 +45,7 @@ export const turnText = defineText('turn', {
   nextView: 'View change',
   joinView: (view: number) => `Go to view ${view}`,
   timersWait: 'The timers wait, so there is no view change yet.',
+  movedOn: (view: number) => `The correct nodes have moved on to view ${view}.`,
   timersRun: 'The timers are running. A backup asks for the next view when a request is overdue.',
   nothingOverdue: (needed: number) =>
     `No request is overdue, and a correct node joins a view change only after ${formatCount(needed, 'VIEW-CHANGE')}. To get one, crash the primary and play the next request.`,

@@ -17,7 +17,7 @@ export function createNames({ roster }: Stores<'roster'>, table: Table) {
   return {
     name,
     names: (reports: readonly { readonly node: NodeId }[]) =>
-      [...new Set(reports.map(({ node }) => node))].map(name),
+      table.voters.filter((voter) => reports.some(({ node }) => node === voter)).map(name),
     value(digest: unknown): string {
       const value = table.findValue(String(digest));
       return value === undefined ? verdictText.value.otherRequest : quoteValue(value);
