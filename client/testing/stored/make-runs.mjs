@@ -51,7 +51,8 @@ async function play([method, strategy]) {
 /** Runs in the page. Two replicas are played by hand, and one of them restarts. */
 async function playByHand() {
   const { quorate } = window;
-  await quorate.speed.set(1);
+  // A recording at full speed has no messages.
+  await quorate.speed.set(1 / 2);
   await quorate.stop();
   await quorate.start({
     protocol: 'pbft',
@@ -64,7 +65,7 @@ async function playByHand() {
   await quorate.faults.add({ kind: 'cut', from: '*', to: primary });
   for (const value of ['pizza', 'tea']) {
     void Promise.allSettled([quorate.broadcastAt(correct[value === 'tea' ? 1 : 0], value)]);
-    quorate.advance(1_000);
+    quorate.advance(2_000);
   }
   const digests = quorate
     .trace()
@@ -81,7 +82,7 @@ async function playByHand() {
     for (const [request, to] of correct.entries())
       await quorate.byzantine.choose(node, { phase, to, request });
     await quorate.breakpoints.remove(held);
-    quorate.advance(600);
+    quorate.advance(1_200);
     if (phase !== 'Prepare') continue;
     await quorate.crash(primary);
     await quorate.restart(primary);

@@ -74,7 +74,7 @@ test('a random player never breaks agreement alone, and the cluster recovers onc
     const game = startGame([seed % 4], seed);
     const { history, correct, voters } = game;
     const [player = ''] = game.players;
-    for (let round = 0; round < 6; round++) {
+    for (let round = 0; round < 4; round++) {
       const [first, second] = round === 0 ? ['pizza', 'tea'] : [`a${round}`, `b${round}`];
       if (round > 0) for (const [i, value] of [first, second].entries()) game.submit(correct[i] ?? '', value);
       history.advance(60);

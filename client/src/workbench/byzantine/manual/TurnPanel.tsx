@@ -220,7 +220,7 @@ function Choices(
         <span class="clip">
           {[
             ...(turn.player === stores.roster.self?.id ? [] : [stores.roster.nameOf(turn.player)]),
-            text.sequence(turn.sequence),
+            `#${turn.sequence}`,
           ].join(' · ')}
         </span>
       </div>

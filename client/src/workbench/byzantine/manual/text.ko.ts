@@ -24,7 +24,6 @@ export const turn: typeof turnText.value = {
       : `이 노드에는 ${value}의 인증서가 있습니다. 알릴까요, 숨길까요?`,
   newView: (player, view) => `${who(player)} 뷰 ${view}의 프라이머리입니다. 무엇을 보낼까요?`,
   newViewRule: '다른 노드가 준비한 것과 다른 값을 제안해 보세요.',
-  sequence: (sequence) => `순번 ${sequence}`,
   to: (name) => `${name}에게`,
   has: {
     accepted: (value) => `${value} 수락함`,

@@ -30,7 +30,6 @@ export const turnText = defineText('turn', {
       : `This node has a certificate for ${value}. Report it, or hide it?`,
   newView: (player: Player, view: number) => `${is(player)} the primary of view ${view}. Who gets what?`,
   newViewRule: 'Try a value that contradicts what the others have prepared.',
-  sequence: (sequence: number) => `sequence number ${sequence}`,
   to: (name: string) => `to ${name}`,
   has: {
     accepted: (value: string) => `accepted ${value}`,

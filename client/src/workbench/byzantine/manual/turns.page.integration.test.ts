@@ -14,9 +14,15 @@ import { listOwnTurns, listRecipients, suggestRequest, type Turn } from './turn.
 beforeEach(() => stubBrowser());
 
 /** Starts a free cluster of four replicas at the default speed. Spares play those for which there is no person. */
-async function openTable(people: number) {
+async function openTable(people: number, options?: { readonly quorumSize: number }) {
   const table = await new SuggestedTable(people, 1).start('pbft');
   await table.pass(12_000);
+  if (options !== undefined) {
+    const { quorate } = table.anyone.tab;
+    await table.room.waitFor(quorate.stop());
+    await table.room.waitFor(quorate.start({ protocol: 'pbft', options }));
+    await table.pass(5_000);
+  }
   const { voters } = table.anyone.stores.cluster.readStatus();
   expect(voters).toHaveLength(4);
   const read = (stores: Stores): string => {
@@ -114,6 +120,29 @@ test('two friends break agreement, and read why', async () => {
   expect(table.anyone.stores.cluster.safety()?.invariants).toContainEqual(
     expect.objectContaining({ invariant: 'agreement', verdict: 'violated' }),
   );
+});
+
+test('a primary breaks agreement alone with a quorum of two, and reads that quorum', async () => {
+  const { play } = await openTable(4, { quorumSize: 2 });
+  const primary = await play(0);
+  await primary.submit();
+  await primary.send('PrePrepare', 0, 1, null);
+  await primary.send('Commit');
+  expect(primary.read()).toMatch(/quorum of 2 COMMITs.*Two quorums of 2 among 4 need not share a node/);
+});
+
+test('a backup reads whose signature and certificate defeated its vote and its VIEW-CHANGE', async () => {
+  const { table, voters, play } = await openTable(4);
+  const backup = await play(3);
+  await backup.submit();
+  await backup.send('Prepare', 0, 1, 1);
+  await table.room.waitFor(table.getPhone(voters[3] ?? '').tab.quorate.crash(voters[0]));
+  await backup.send('Commit', null, 0, 1);
+  expect(backup.read()).toMatch(/did not count R3’s PREPARE for “\w+”: the primary had signed “\w+”/);
+  await backup.nextView();
+  await backup.send('ViewChange', 'hide', 'hide', 'hide');
+  await backup.awaitStep('Prepare');
+  expect(backup.read()).toContain('Hiding failed: another VIEW-CHANGE had the certificate');
 });
 
 test('a spare hides its certificate, and contradicts the others’ as the new primary', async () => {
