@@ -44,7 +44,7 @@ export const answerText = defineText('situationAnswer', {
     chosen: (value: string) => `“${value}” is chosen.`,
     maybe: (value: string) => `“${value}” may have been chosen.`,
     rule: (quorum: number, nodes: number) =>
-      `A value is chosen once ${quorum} of ${formatCount(nodes, 'acceptor')} have accepted it under the same ballot.`,
+      `A value is chosen once ${quorum} of ${formatCount(nodes, 'acceptor')} ${pluralize(quorum, 'has', 'have')} accepted it under the same ballot.`,
     accepted: (names: Names, ballot: number) => `${joinNames(names)} accepted it under ballot ${ballot}.`,
     unclear: (names: Names) =>
       `${joinNames(names)} hold it under different ballots, and an acceptor keeps only the last one that it accepted.`,

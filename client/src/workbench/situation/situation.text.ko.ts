@@ -47,6 +47,10 @@ export const situationControls: typeof situationText.value = {
       { example: 'choices: S1 | S2 또는 S3', meaning: '수업에서 설문으로 물을 때의 선택지입니다.' },
       { example: 'partition: S1 S2 | S3', meaning: '양쪽이 서로 통신할 수 없습니다.' },
       {
+        example: 'rules off: 투표 저장\nquorum: 2',
+        meaning: '바꿀 규칙입니다. Paxos에서는 q1과 q2도 쓸 수 있습니다.',
+      },
+      {
         example: 'protocol: paxos\n민지: promised 5, accepted 3 김밥',
         meaning: 'Paxos 수락자가 약속하고 수락한 제안 번호입니다.',
       },

@@ -43,6 +43,10 @@ export const situationText = defineText('situationControls', {
       { example: 'question: Who can win?', meaning: 'Shown above the cluster.' },
       { example: 'choices: S1 | S2 or S3', meaning: 'The answers to offer in a class’s poll.' },
       { example: 'partition: S1 S2 | S3', meaning: 'The sides cannot reach each other.' },
+      {
+        example: 'rules off: save the vote\nquorum: 2',
+        meaning: 'Changed rules. Paxos also takes q1 and q2.',
+      },
       { example: 'protocol: paxos\nAda: promised 5, accepted 3 tea', meaning: 'A Paxos acceptor’s ballots.' },
       { example: 'protocol: zab\nAda: 1.1 1.2 2.1', meaning: 'A ZAB history, as epoch.counter.' },
     ],
