@@ -16,7 +16,7 @@ if (executablePath) process.env['QUORATE_CHROMIUM'] = executablePath;
  * slower.
  */
 const onePage =
-  /\/(?:cards|cluster-view|determinism|disk|display-settings|editor|editor-sandbox|errors-and-reflow|group-layout|lesson-layout|lesson-player|lobby|narration|offline-page|phone|projector|random-runs|redaction|screens|site|top-bar|views)\.spec\.ts$/;
+  /\/(?:cards|cluster-view|determinism|disk|display-settings|editor|editor-sandbox|errors-and-reflow|group-layout|lesson-layout|lesson-player|lobby|narration|offline-page|phone|projector|random-runs|redaction|rules|screens|site|top-bar|views)\.spec\.ts$/;
 /** Tests with a few tabs that spend much of their time waiting for timeouts. They run one at a time, beside another test. */
 const mostlyWaiting =
   /\/(?:browser-api-failures|check|https|identity|identity-live|lock|mesh|start-up|static-copy|upgrade)\.spec\.ts$/;
