@@ -8,11 +8,9 @@ export {
   type KnownRequest,
   type ManualMessageBuilder,
   type ManualMessageContext,
-  type ManualPhase,
   type MessageMutator,
   type MutationContext,
   type MutationKind,
-  manualPhases,
   type RunnableProtocol,
 } from './message-mutator.js';
 export * from './parse-fault.js';

@@ -1,6 +1,9 @@
 import { CounterSchema } from '@quorate/protocols/core';
 import * as v from 'valibot';
-import { manualPhases } from './message-mutator.js';
+
+/** The phases of the normal case, in order. Each is named as its messages are in the trace. */
+export const manualPhases = ['PrePrepare', 'Prepare', 'Commit'] as const;
+export type ManualPhase = (typeof manualPhases)[number];
 
 /** Maximum number of choices: one for each phase, including the two of a view change, and each of sixteen replicas. */
 const maxChoices = (manualPhases.length + 2) * 16;

@@ -62,10 +62,6 @@ export interface MessageMutator<Message> {
 /** A protocol with the mutator for its Byzantine nodes. Without one, such a node can only drop messages. */
 export type RunnableProtocol = AnyProtocol & { readonly mutator?: MessageMutator<unknown> };
 
-/** The phases of the normal case, in order. Each is named as its messages are in the trace. */
-export const manualPhases = ['PrePrepare', 'Prepare', 'Commit'] as const;
-export type ManualPhase = (typeof manualPhases)[number];
-
 type SlotPosition = { readonly epoch: number; readonly sequence: number };
 
 /** Something that a primary could propose: usually one request, as its client signed it. */

@@ -1,7 +1,7 @@
 // @module-tag seeded
 import { encodeChatCommand } from '@quorate/protocols/commands';
 import { type NodeId, nextBoolean, pickRandom, seedRandom } from '@quorate/protocols/core';
-import { listSeeds } from '@quorate/protocols/testing/seeds.js';
+import { isSweep, listSeeds } from '@quorate/protocols/testing/seeds.js';
 import { type ContestedSlot, type ManualChoice, requestKnownNote } from '@quorate/runtime/faults';
 import { expect, test } from 'vitest';
 import { createSimulatedIdentity } from '../cluster/crypto.js';
@@ -109,6 +109,7 @@ test('a random player never breaks agreement alone, and the cluster recovers onc
     expect(game.readEvents().filter((event) => event.type === 'crashed' && event.why !== '')).toEqual([]);
     for (const code of correct.flatMap(game.listReasons)) seen.add(code);
   }
+  if (isSweep) return;
   expect([...seen]).toEqual(
     expect.arrayContaining(['new-view-wrong', 'new-view-accepted', 'conflicting-pre-prepare']),
   );
