@@ -1,5 +1,5 @@
 import { readRuleChanges } from '@quorate/protocols/core';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { startGroups } from '../../../testing/simulated-room/groups.js';
 import { createSimulatedRoom } from '../../../testing/simulated-room/simulated-room.js';
 import { threeLogs } from '../../../testing/simulated-room/situations.js';
@@ -76,10 +76,15 @@ describe('a class', () => {
   }
 
   /** Sends a version of the author's group document with other options, as a tab without the checks would. */
-  function sendUnchecked(author: VirtualTab, number: number, receivers: readonly VirtualTab[]): void {
+  function sendUnchecked(
+    author: VirtualTab,
+    number: number,
+    receivers: readonly VirtualTab[],
+    options: object = forgetful,
+  ): void {
     const document = author.room.document ?? expect.fail();
     const key = { assignment: document.groupWork?.assignment?.serial ?? 0, number, generation: 0 };
-    const runs = (receivers[0]?.room.document?.runs ?? []).map((run) => ({ ...run, options: forgetful }));
+    const runs = (receivers[0]?.room.document?.runs ?? []).map((run) => ({ ...run, options }));
     const header = { ...key, ...lowestRank, authors: [], progress: 100 };
     signGroupDocument(author.signer, header, { ...document, runs }, (signed) => {
       const message = { type: 'group', key, purpose: 'version', digest: 0, canReport: true } as const;
@@ -141,6 +146,30 @@ describe('a class', () => {
     await sim.waitFor(di.quorate.groups.restart());
     await sim.waitFor(ada.quorate.groups.restart({ protocol: 'paxos' }));
     expect(await describeTables()).toEqual(['of 3', '2 of 3']);
+  });
+
+  test('locks the number of acceptors together with a quorum', async () => {
+    const options = { proposers: 1, phase1QuorumSize: 3, phase2QuorumSize: 1 };
+    const { sim, di, describeTables } = await startClass({
+      protocol: 'paxos',
+      options,
+      voterCount: 4,
+      locksRules: true,
+    });
+    await describeTables();
+    // The same sizes are unsafe among four acceptors.
+    await expect(
+      sim.waitFor(di.quorate.groups.restart({ protocol: 'paxos', options: { ...options, proposers: 0 } })),
+    ).rejects.toMatchObject({ code: 'rules-locked' });
+  });
+
+  test('keeps reporting on a table whose member has signed invalid options', async () => {
+    const { ada, sim, describeTables, teacher } = await startClass({ protocol: 'paxos' });
+    const logError = vi.spyOn(console, 'error').mockImplementation(() => undefined);
+    onTestFinished(() => logError.mockRestore());
+    sendUnchecked(ada, 1, sim.tabs.slice(2, 4), { phase1QuorumSize: 1, proposers: 'all' });
+    await describeTables();
+    expect(teacher.groups.list()[0]?.report?.run?.rules?.quorumSizes).toEqual({ phase1QuorumSize: 1 });
   });
 
   test('does not run what a tab without the check has signed against the lock', async () => {

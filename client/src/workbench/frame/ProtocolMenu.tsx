@@ -1,4 +1,4 @@
-import { hasChangedQuorum, readRuleChanges } from '@quorate/protocols/core';
+import { hasChangedQuorum } from '@quorate/protocols/core';
 import { listProtocolNames } from '@quorate/protocols/manifest';
 import { canControl, getProtocolKind, getRunId, requireControl } from '../../cluster/cluster.js';
 import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
@@ -20,7 +20,6 @@ import { getEligibleVoterTabs } from '../../cluster/state/membership/tabs.js';
 import { keepOrSuggestVoters } from '../../cluster/state/membership/voters.js';
 import { type Action, ActionButton } from '../actions/action.js';
 import { findLockedActivity, openRules } from '../rules/actions.js';
-import { replaceRules } from '../rules/describe-rules.js';
 import { chooseProtocol, getChosenOptions } from '../setup/run-choices.js';
 import { editSituation, openEditor, returnToSituation } from '../situation/actions.js';
 
@@ -106,8 +105,8 @@ function chooseOptions(stores: Stores, protocol: string): Json {
   const size = group
     ? Math.max(group.members.length, status.voters.length)
     : getEligibleVoterTabs(roster.tabs).length;
-  const [options, locked] = [getChosenOptions(protocol, size), findLockedActivity(stores)];
-  return locked?.protocol === protocol ? replaceRules(options, readRuleChanges(locked.options)) : options;
+  const locked = findLockedActivity(stores);
+  return locked?.protocol === protocol ? (locked.options as Json) : getChosenOptions(protocol, size);
 }
 
 /** Replaces the displayed run. If the options change a quorum, the new run has as many voters as this one. */

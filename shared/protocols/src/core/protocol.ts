@@ -172,7 +172,7 @@ export interface Protocol<State, ClientState, Message, Options> {
     readonly rules: readonly SafetyRule[];
     /** The options that set a quorum's size, in the order of the phases. */
     readonly quorums?: readonly QuorumOption[];
-    /** Returns how many of the voters count towards a quorum. Defaults to all. The options may be partial. */
+    /** Returns how many of the voters count towards a quorum. Defaults to all. The options may be another tab's, and invalid. */
     countQuorumMembers?(voters: number, options: unknown): number;
   };
   /** Returns the options that suit slow motion, for a run on this many nodes that no lesson or lab directs. */

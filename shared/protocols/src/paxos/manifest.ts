@@ -1,4 +1,5 @@
-import { type LazyClaim, maxVoters, type ProtocolManifest } from '../core/index.js';
+import * as v from 'valibot';
+import { CounterSchema, type LazyClaim, maxVoters, type ProtocolManifest } from '../core/index.js';
 import type { PaxosMessage } from './messages.js';
 import { limits, type PaxosOptions, parseOptions, switchableRules } from './options.js';
 import { countAcceptors, getPhaseQuorumSize } from './roles.js';
@@ -16,7 +17,10 @@ export const paxosManifest = {
   changeable: {
     rules: switchableRules,
     quorums: ['phase1QuorumSize', 'phase2QuorumSize'],
-    countQuorumMembers: (voters, options) => countAcceptors(voters, parseOptions(options)),
+    countQuorumMembers(voters, options) {
+      const proposers: unknown = Object(options).proposers;
+      return countAcceptors(voters, { proposers: v.is(CounterSchema, proposers) ? proposers : 0 });
+    },
   },
   freeClusterOptions: () => ({}),
   byzantineStrategies: ['equivocating'],
