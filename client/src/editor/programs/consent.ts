@@ -1,4 +1,5 @@
 import type { CustomOptions, Submission } from '@quorate/protocols/custom';
+import { formsStudyGroup } from '../../api/seating.js';
 import type { GroupActivity } from '../../api/types.js';
 import type { Room } from '../../room/index.js';
 import { isListExtensible } from '../../room/state/index.js';
@@ -38,8 +39,11 @@ export function chooseSource(
 ): string | null {
   if (options.source === null) return readDraft(options.assignment);
   if (roomVersion === null) return null;
-  if (!isListExtensible(roomVersion)) return options.source;
-  const choice = findChoice(roomVersion.document.code, options);
+  const { code, groupWork } = roomVersion.document;
+  // The host can make the room look like a class at any time, which must not overrule the user's answer.
+  const wasAsked = programConsents.at(code).load()?.wasAsked === true;
+  if (!wasAsked && !isListExtensible(roomVersion) && !formsStudyGroup(groupWork)) return options.source;
+  const choice = findChoice(code, options);
   if (choice === null) return null;
   return choice === 'own' ? readDraft(options.assignment) : options.source;
 }

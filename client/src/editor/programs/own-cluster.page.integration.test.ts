@@ -105,6 +105,22 @@ test('gives a node another member’s source only with its user’s consent', as
   expect(choose('theirs')).toBe('theirs');
 });
 
+test('needs consent even if the host signs a list of co-hosts like a teacher’s', async () => {
+  const { friend } = await openCluster();
+  const version = friend.room.roomVersion ?? expect.fail();
+  const { code, groupWork } = version.document;
+  const { appointments: _, ...list } = version.coHostList;
+  const choose = (includesHost: boolean) => {
+    const document = { ...version.document, groupWork: groupWork && { ...groupWork, includesHost } };
+    const roomVersion = { ...version, document, coHostList: { ...list, coHosts: [friend.id] } };
+    return chooseSource({ roomVersion }, { assignment: 'ping', source: 'theirs' });
+  };
+  programConsents.at(code).erase();
+  expect([choose(true), choose(false)]).toEqual([null, 'theirs']);
+  saveConsent(code, { wasAsked: true });
+  expect(choose(false)).toBeNull();
+});
+
 test.each([
   ['ping', { type: 'ping', to: 'n2' }, /replied “pong”\./],
   ['reliable-broadcast', { type: 'broadcast', value: 'tea' }, /Every node delivered “tea”\./],
