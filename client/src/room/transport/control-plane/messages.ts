@@ -21,7 +21,7 @@ import {
 import { RemoteCommandSchema } from './remote-command.js';
 
 /** The version of these messages. Increment it after an incompatible change, so that older tabs ask their users to reload. */
-export const controlPlaneVersion = 35;
+export const controlPlaneVersion = 36;
 
 /** Maximum number of tabs on a tunnel's route, including both ends. */
 export const maxRouteLength = 12;
