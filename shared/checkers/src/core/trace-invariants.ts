@@ -19,7 +19,7 @@ import type { Invariant } from '@quorate/protocols/core';
  * - `same-content`: all deliveries of a broadcast have the same payload.
  * - `fifo`: a node delivers the broadcasts from one incarnation of a sender in order.
  * - `prepared`: at most one batch is prepared per reported sequence number and epoch.
- * - `fresh-reads`: when a leader serves a local read, no node has applied a later index. `note` has the
+ * - `fresh-reads`: when a leader serves a local read, no node has applied a later command. `note` has the
  *   fields `index` and `client`. Reads between `read-held` and `read-confirmed` are checked too, if those are reports.
  * - `one-value`: all notes of the kind `note` that have the same value in the field `subject` agree on `by`
  *   and `digest`. If `subject` is null, they all must agree.

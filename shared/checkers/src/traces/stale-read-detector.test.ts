@@ -7,19 +7,19 @@ import type { InvariantVerdict } from './verdict.js';
 
 /**
  * Creates a stale-read checker for nodes whose clocks have the given offsets, in milliseconds. Each node's
- * trace events reach the checker after 20 ms.
+ * trace events reach the checker after 20 ms by default.
  */
 function createHarness(offsets: { readonly [node: string]: number }) {
   const checker = new TraceInvariantChecker(
     listTraceInvariants('multi-paxos', multiPaxos.parseOptions({ leaseReads: true })),
   );
   const reports = new Map<string, number>();
-  const emit = (node: string, atMs: number, body: TraceEventBody): void => {
+  const emit = (node: string, atMs: number, body: TraceEventBody, receivedMs = atMs + 20): void => {
     const report = (reports.get(node) ?? 0) + 1;
     reports.set(node, report);
     const wallMs = atMs + (offsets[node] ?? 0);
     const rest = { run: 'r', instance: 'server', clock: report, atMs, wallMs, count: report };
-    checker.add({ ...body, ...rest, node, incarnation: 1, seq: report, report } as TraceEvent, atMs + 20);
+    checker.add({ ...body, ...rest, node, incarnation: 1, seq: report, report } as TraceEvent, receivedMs);
   };
   const verdict = (...byzantineNodes: string[]): InvariantVerdict | undefined =>
     checker.verdict(new Set(byzantineNodes)).invariants.find(({ invariant }) => invariant === 'fresh-reads');
@@ -63,8 +63,19 @@ it('a node whose clock stopped during device sleep causes no false report of a s
   expect(verdict()?.verdict).toBe('holds');
 });
 
+it('a page that joins late judges no read in a backlog, and judges the later ones', () => {
+  const { emit, verdict } = createHarness({});
+  emit('b', 3_000, applied(6), 60_000);
+  emit('a', 1_000, applied(5), 62_000);
+  emit('a', 2_000, read(5), 62_000);
+  expect(verdict()?.verdict).toBe('holds');
+  emit('a', 65_000, read(5));
+  expect(verdict()).toMatchObject({ verdict: 'violated', count: 1 });
+});
+
 it('finds one stale read among many fresh ones', () => {
   const { emit, verdict } = createHarness({});
+  emit('a', 500, applied(5));
   emit('b', 1_000, applied(6));
   emit('a', 3_000, read(5));
   for (let i = 0; i < 100; i += 1) emit('a', 3_001 + i, read(6));

@@ -21,10 +21,12 @@ type AppliedReport = {
   readonly atMs: number;
 };
 type Read = AppliedReport & { readonly client: NodeId };
+/** When a leader received the first read of its current round of confirmations, and its latest read. */
+type HeldReads = { readonly firstMs: number; readonly lastMs: number };
 
 /**
- * Detects stale reads by a leader that asks no quorum, or one that is too small. A read is stale if it misses a log entry that
- * another node had already applied.
+ * Detects stale reads by a leader that asks no quorum, or one that is too small. A read is stale if it misses a
+ * command that another node had already applied.
  */
 export class StaleReadDetector {
   /**
@@ -32,16 +34,18 @@ export class StaleReadDetector {
    * between an event's arrival time and its timestamp.
    */
   readonly #offsets = new Map<NodeId, number>();
+  /** When each node's first event arrived. */
+  readonly #firstArrivalsMs = new Map<NodeId, number>();
+  #highestApplied = 0;
   /**
-   * The history of the highest log index that any node has applied. Each item has the arrival time of the
-   * first trace event that reported that index.
+   * The history of the highest log index at which any node has applied a command. Each item has the arrival time of
+   * the first trace event that reported that index.
    */
   #decided: AppliedReport[] = [];
   /** Recent reads that may still turn out to be stale when other nodes' trace events arrive. */
   #open: Read[] = [];
   readonly #stale: { readonly read: Read; readonly decided: AppliedReport }[] = [];
-  /** For each node, when each of the reads that it holds began. */
-  readonly #heldSinceMs = new Map<NodeId, number[]>();
+  readonly #held = new Map<NodeId, HeldReads>();
   #count = 0;
   #checked = 0;
   readonly #marginMs: number;
@@ -58,12 +62,16 @@ export class StaleReadDetector {
     const { node, incarnation, seq, wallMs } = event;
     const offset = Math.min(receivedMs - wallMs, this.#offsets.get(node) ?? Number.POSITIVE_INFINITY);
     this.#offsets.set(node, offset);
+    if (!this.#firstArrivalsMs.has(node)) this.#firstArrivalsMs.set(node, receivedMs);
     const at = { node, incarnation, seq, wallMs };
     const beganMs = this.#trackHeldReads(event, wallMs + offset);
-    if (event.type === 'applied' && event.last > (this.#decided.at(-1)?.index ?? 0)) {
-      const report = { index: event.last, event: at, atMs: receivedMs };
-      this.#decided = [...this.#decided.slice(1 - maxAppliedReports), report];
-    } else if (event.type === 'note' && (event.code === note || event.code === 'read-confirmed')) {
+    if (event.type === 'applied') {
+      const { last, lastCommand: index = last } = event;
+      const isNews = index > this.#highestApplied;
+      this.#highestApplied = Math.max(this.#highestApplied, last);
+      if (!isNews) return;
+      this.#decided = [...this.#decided.slice(1 - maxAppliedReports), { index, event: at, atMs: receivedMs }];
+    } else if (event.type === 'note' && [note, 'read-confirmed'].includes(event.code) && beganMs !== null) {
       this.#checked += 1;
       const about = { index: Number(event.data['index']), client: `${event.data['client']}` };
       this.#open = [...this.#open.slice(1 - maxOpenReads), { ...about, event: at, atMs: beganMs }];
@@ -71,19 +79,32 @@ export class StaleReadDetector {
     this.#open = this.#open.filter((read) => !this.#isStale(read));
   }
 
-  /** Returns when the read that an event answers began. A read may miss what is committed while it waits. */
-  #trackHeldReads(event: TraceEvent, nowMs: number): number {
-    if (event.type === 'role') this.#heldSinceMs.delete(event.node);
+  /**
+   * Returns when the read that an event answers began, or null if this page has missed that. A read may miss what is
+   * committed while it waits.
+   */
+  #trackHeldReads(event: TraceEvent, nowMs: number): number | null {
+    const { node } = event;
+    if (event.type === 'role') this.#held.delete(node);
     if (event.type !== 'note') return nowMs;
-    const held = this.#heldSinceMs.get(event.node) ?? [];
-    if (event.code === 'read-held' && event.data['confirmed'] === 1)
-      this.#heldSinceMs.set(event.node, [...held, nowMs].slice(0, maxOpenReads));
-    return event.code === 'read-confirmed' ? (held.shift() ?? nowMs) : nowMs;
+    const held = this.#held.get(node);
+    const isAlone = event.data['confirmed'] === 1;
+    if (event.code === 'read-held' && isAlone)
+      this.#held.set(node, { firstMs: held?.firstMs ?? nowMs, lastMs: nowMs });
+    if (event.code !== 'read-confirmed') return nowMs;
+    // One round answers many reads. The next round answers all that still wait, and so the latest one.
+    if (held !== undefined && event.data['waiting'] !== 0)
+      this.#held.set(node, { ...held, firstMs: held.lastMs });
+    else this.#held.delete(node);
+    return held?.firstMs ?? (isAlone ? nowMs : null);
   }
 
   #isStale(read: Read): boolean {
     const decided = this.#decided.find(({ index }) => index > read.index);
-    if (decided === undefined || read.atMs - decided.atMs < this.#marginMs) return false;
+    if (decided === undefined) return false;
+    // A page that joins late gets a node's backlog at once, so the reads in it seem to have just happened.
+    const sinceMs = Math.max(decided.atMs, this.#firstArrivalsMs.get(read.event.node) ?? 0);
+    if (read.atMs - sinceMs < this.#marginMs) return false;
     this.#count += 1;
     if (this.#stale.length < maxStaleReads) this.#stale.push({ read, decided });
     return true;

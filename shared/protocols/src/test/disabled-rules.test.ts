@@ -14,8 +14,8 @@ type Counterexample = {
 };
 
 /** Replaces the leader `a` behind a partition, overwrites its value, and then reads at `a`. */
-function readAtReplacedLeader(cluster: TextbookCluster): void {
-  cluster.elect('a');
+function readAtReplacedLeader(cluster: TextbookCluster, needsElection = true): void {
+  if (needsElection) cluster.elect('a');
   cluster.put('a', 'pizza');
   cluster.partition('ad', 'bc');
   cluster.elect('b');
@@ -217,7 +217,35 @@ describe.each(counterexamples)(
   },
 );
 
+test.each([
+  ['only a no-op', false, []],
+  ['a write before a no-op', true, ['fresh-reads']],
+])('an unconfirmed read that misses %s', (_, hasWrite, violated) => {
+  const unsafeDisabledRules = ['confirm-reads'];
+  const cluster = new TextbookCluster('raft', { ...manualRaft, leaderNoOp: 'always', unsafeDisabledRules });
+  cluster.elect('a');
+  cluster.put('a', 'pizza');
+  const release = cluster.hold('AppendEntriesResponse', 'bc');
+  if (hasWrite) cluster.put('a', 'tea');
+  cluster.partition('ad', 'bc');
+  release();
+  cluster.elect('b');
+  expect(cluster.submit('a', { op: 'get', path: '/lunch' })).toMatchObject({ value: 'pizza' });
+  expect(cluster.violated).toEqual(violated);
+});
+
 describe('a quorum size', () => {
+  test('shows a stale read that follows a burst of fresh ones', () => {
+    const cluster = new TextbookCluster('raft', { ...manualRaft, quorumSize: 2 }, 'abcd');
+    cluster.elect('a');
+    const release = cluster.hold(null, 'bcd');
+    for (let i = 0; i < 4; i++) cluster.submit('a', { op: 'get', path: '/lunch' }, 20);
+    release();
+    cluster.wait();
+    readAtReplacedLeader(cluster, false);
+    expect(cluster.violated).toEqual(['fresh-reads']);
+  });
+
   test.each([
     [1, ['fresh-reads']],
     [2, ['fresh-reads']],

@@ -191,6 +191,8 @@ export type TraceEventBody =
       readonly first: Index;
       readonly last: Index;
       readonly digest: string;
+      /** Set if `last` holds no command, as a no-op does. It is the last index in the range that does, or 0. */
+      readonly lastCommand?: Index;
       readonly earlier?: readonly (readonly [Index, string])[];
     }
   /**

@@ -50,6 +50,24 @@ describe('TraceRecorder', () => {
     expect(recorder.flush(3)).toEqual([]);
   });
 
+  it.each([
+    [[true, false, false], 1],
+    [[false, false], 0],
+    [[false, true], undefined],
+  ])(
+    'merges applied entries with the commands %j into an event whose `lastCommand` is %s',
+    (commands, index) => {
+      const recorder = makeRecorder({ limits: { ...unlimitedTraceLimits, maxMergedBatches: 64 } });
+      for (const [i, isCommand] of commands.entries()) {
+        const applied = { type: 'applied', first: i + 1, last: i + 1, digest: 'd' } as const;
+        recorder.record('r', 'server', i, isCommand ? applied : { ...applied, lastCommand: 0 });
+      }
+      expect(recorder.flush(3).map((event) => event.type === 'applied' && event.lastCommand)).toEqual([
+        index,
+      ]);
+    },
+  );
+
   it('does not merge two log-applied events if a full-state (`keyframe`) event lies between them', () => {
     const recorder = makeRecorder({ limits: { ...unlimitedTraceLimits, maxMergedBatches: 64 } });
     recorder.record('r', 'server', 0, { type: 'applied', first: 1, last: 1, digest: 'd1' });

@@ -197,7 +197,9 @@ export class TraceRecorder {
     const follows = body.first === before.last + 1;
     if (!follows || earlier.length >= Math.min(maxMergedCommitBatches, this.limits.maxMergedBatches))
       return false;
-    this.buffer[this.lastReportAt] = { ...before, last: body.last, digest: body.digest, earlier };
+    const { lastCommand: previous = before.last, ...kept } = before;
+    const command = body.lastCommand !== undefined && { lastCommand: body.lastCommand || previous };
+    this.buffer[this.lastReportAt] = { ...kept, last: body.last, digest: body.digest, earlier, ...command };
     return true;
   }
 

@@ -222,6 +222,7 @@ const schemas = {
     first: CounterSchema,
     last: CounterSchema,
     digest: name,
+    lastCommand: v.exactOptional(CounterSchema),
     earlier: v.exactOptional(
       v.pipe(v.array(v.tuple([CounterSchema, name])), v.maxLength(maxMergedCommitBatches)),
     ),

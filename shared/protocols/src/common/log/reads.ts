@@ -103,7 +103,11 @@ export function completeReadIndexRound<Message>(
   const [first] = leader.confirming;
   if (first === undefined) return;
   const served = { client: first.client, confirmed };
-  addTraceNote(step, 'read-confirmed', { ...served, index: leader.readIndex });
+  addTraceNote(step, 'read-confirmed', {
+    ...served,
+    index: leader.readIndex,
+    waiting: leader.waiting.length,
+  });
   addReason(step, { code: 'read-confirmed', ...served } satisfies ClientReason);
   queryStoreForReads(step, leader, leader.confirming, leader.readIndex);
   leader.confirming = [];

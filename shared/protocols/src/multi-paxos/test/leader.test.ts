@@ -216,7 +216,7 @@ describe('a read without a lease', () => {
       ['c', makeHeartbeatMessage(1, 1, 1)],
     ]);
     expect(formatEffectLines(a.deliver('b', makeHeartbeatAck(1)))).toEqual([
-      'read-confirmed, client z, confirmed 2, index 1',
+      'read-confirmed, client z, confirmed 2, index 1, waiting 0',
       'query, query 1, operation "r", atIndex 1',
     ]);
     expect(
@@ -252,7 +252,7 @@ describe('a read without a lease', () => {
       'read-held, client z, confirmed 1, needed 2',
     ]);
     expect(formatEffectLines(a.deliver('b', makeHeartbeatAck(1)))).toEqual([
-      'read-confirmed, client z, confirmed 2, index 0',
+      'read-confirmed, client z, confirmed 2, index 0, waiting 1',
       'query, query 1, operation "first", atIndex 0',
       'b <- heartbeat, ballot 1, chosenIndex 0, round 2',
       'c <- heartbeat, ballot 1, chosenIndex 0, round 2',

@@ -97,7 +97,9 @@ export class InstanceStore {
     // Outside PBFT, a voter can forge another client's commands.
     if (member !== null) this.run.node.quotas?.report({ member, quota: 'store', isCertain: false });
     const digest = this.store.digest();
-    this.trace({ type: 'applied', first: first.index, last: last.index, digest });
+    const lastCommand = entries.findLast(({ command }) => command !== null)?.index ?? 0;
+    const applied = { type: 'applied', first: first.index, last: last.index, digest } as const;
+    this.trace(lastCommand === last.index ? applied : { ...applied, lastCommand });
     if (this.run.node.tracing) {
       this.run.tracer.reportCommit(this.loop, entries);
       this.traceBroadcasts(entries, outcomes);
