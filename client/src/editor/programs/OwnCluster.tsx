@@ -21,6 +21,7 @@ import { canManageRoom, getRoomInfo } from '../../workbench/stores/room.js';
 import {
   findRunningProgram,
   followStorage,
+  isAtOwnCluster,
   joinProgram,
   type RunningProgram,
   runProgram,
@@ -91,7 +92,7 @@ function EditorLink({
 export function ProgramCard({ program }: { readonly program: RunningProgram }) {
   const { roster } = useStores();
   const text = programsText.value;
-  const { assignment, source, author = '', choice, draft } = program;
+  const { assignment, source, author, choice, draft } = program;
   const title = useAssignments().find(({ id }) => id === assignment)?.title ?? '';
   const name = markUpNodeName(roster.nameOf(author));
   const edited = choice === 'started' && draft !== source ? draft : null;
@@ -140,7 +141,7 @@ export function JoinDialog({ program }: { readonly program: RunningProgram }) {
   const stores = useStores();
   const { roster, navigation } = stores;
   const text = programsText.value;
-  const { source, author = '', choice, draft } = program;
+  const { source, author, choice, draft } = program;
   const name = roster.nameOf(author);
   const close: Action = {
     label: () => text.onlyWatch,
@@ -187,7 +188,11 @@ export function ProgramEffects() {
   const { room, roster, navigation } = stores;
   const self = roster.self?.id ?? '';
   useEffect(followStorage, []);
-  useEffect(() => receiveDrafts(self, (program) => runSentDraft(stores, program)), [stores, self]);
+  const takesDrafts = isAtOwnCluster(stores);
+  useEffect(
+    () => (takesDrafts ? receiveDrafts(self, (program) => runSentDraft(stores, program)) : undefined),
+    [stores, self, takesDrafts],
+  );
   const { choice, author } = findRunningProgram(stores) ?? {};
   useEffect(() => {
     if (choice === undefined) return;

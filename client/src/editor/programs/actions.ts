@@ -11,7 +11,7 @@ import {
   isStudyGroup,
   showsTable,
 } from '../../workbench/stores/room.js';
-import { findChoice, prepareOwnProgram, saveConsent } from './consent.js';
+import { findChoice, needsConsent, prepareOwnProgram, saveConsent } from './consent.js';
 import { programsText } from './text.js';
 
 /** Counts the changes of the stored drafts and consents, so that a view that reads it follows them. */
@@ -30,8 +30,15 @@ export function isAtOwnCluster({ room }: Stores<'room'>): boolean {
   return isStudyGroup(room) && showsTable(room) && getCurrentGroup(room)?.own === true;
 }
 
+/** Returns whether this tab's user sits at a free cluster whose programs need their consent, and so must be asked. */
+export function decidesOnPrograms({ room }: Stores<'room'>): boolean {
+  const isSeated = showsTable(room) && getCurrentGroup(room)?.own === true;
+  const version = room?.followed?.roomVersion ?? null;
+  return isSeated && version !== null && needsConsent(version);
+}
+
 /** The program that a member has started, and what this browser has to do with it. */
-export type RunningProgram = CustomOptions & {
+export type RunningProgram = Required<CustomOptions> & {
   readonly choice: ReturnType<typeof findChoice>;
   /** The user's latest draft of the same assignment. */
   readonly draft: string | null;
@@ -40,12 +47,14 @@ export type RunningProgram = CustomOptions & {
 /** Returns the program that runs in this tab's free cluster, or null if there is none. */
 export function findRunningProgram(stores: Stores<'room' | 'cluster'>): RunningProgram | null {
   const { room, cluster } = stores;
-  if (!isAtOwnCluster(stores) || getProtocolKind(cluster) !== 'custom') return null;
+  if (getProtocolKind(cluster) !== 'custom' || !decidesOnPrograms(stores)) return null;
   const options = customManifest.parseOptions(cluster.status.value.options);
   if (options.source === null) return null;
   void storageChanges.value;
   const choice = findChoice(getRoomInfo(room)?.code ?? '', options);
-  return { ...options, choice, draft: readDraft(options.assignment) };
+  // A script may leave the author out.
+  const { author = room?.followed?.document?.host ?? '' } = options;
+  return { ...options, author, choice, draft: readDraft(options.assignment) };
 }
 
 /** Replaces the cluster's run with one of the user's own program. */

@@ -1,7 +1,7 @@
 import type { CustomOptions, Submission } from '@quorate/protocols/custom';
 import { formsStudyGroup } from '../../api/seating.js';
 import type { GroupActivity } from '../../api/types.js';
-import type { Room } from '../../room/index.js';
+import type { Room, RoomDocumentVersion } from '../../room/index.js';
 import { isListExtensible } from '../../room/state/index.js';
 import { type ProgramConsent, programConsents, readDraft } from '../../storage/code.js';
 import { isRoomErased } from '../../storage/rooms.js';
@@ -30,20 +30,25 @@ export function findChoice(
 }
 
 /**
- * Returns the source that a node of this browser runs, or null if it has none. In a room without a teacher, any member
- * can sign a program into the document and name any voters, so the document alone never suffices there.
+ * Returns whether this browser runs a room's source only with its user's consent. In a room without a teacher, any
+ * member can sign a program into the document and name any voters, so the document alone never suffices there.
  */
+export function needsConsent(version: RoomDocumentVersion): boolean {
+  const { code, groupWork } = version.document;
+  // The host can make the room look like a class at any time, which must not overrule the user's answer.
+  const wasAsked = programConsents.at(code).load()?.wasAsked === true;
+  return wasAsked || isListExtensible(version) || formsStudyGroup(groupWork);
+}
+
+/** Returns the source that a node of this browser runs, or null if it has none. */
 export function chooseSource(
   { roomVersion }: Pick<Room, 'roomVersion'>,
   options: CustomOptions,
 ): string | null {
   if (options.source === null) return readDraft(options.assignment);
   if (roomVersion === null) return null;
-  const { code, groupWork } = roomVersion.document;
-  // The host can make the room look like a class at any time, which must not overrule the user's answer.
-  const wasAsked = programConsents.at(code).load()?.wasAsked === true;
-  if (!wasAsked && !isListExtensible(roomVersion) && !formsStudyGroup(groupWork)) return options.source;
-  const choice = findChoice(code, options);
+  if (!needsConsent(roomVersion)) return options.source;
+  const choice = findChoice(roomVersion.document.code, options);
   if (choice === null) return null;
   return choice === 'own' ? readDraft(options.assignment) : options.source;
 }

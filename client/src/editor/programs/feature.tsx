@@ -5,7 +5,7 @@ import type { Feature } from '../../workbench/feature.js';
 import { getLobbyProtocol } from '../../workbench/setup/run-choices.js';
 import { useStores } from '../../workbench/stores/index.js';
 import { isStudyGroup } from '../../workbench/stores/room.js';
-import { findRunningProgram, isAtOwnCluster } from './actions.js';
+import { decidesOnPrograms, findRunningProgram, isAtOwnCluster } from './actions.js';
 import { OfferButton, OfferDialog, offerDialogName } from './OfferDialog.js';
 import {
   DraftItem,
@@ -39,7 +39,7 @@ export const programs: Feature = {
       </>
     ),
     protocolItems: (stores) => isAtOwnCluster(stores) && <DraftItem />,
-    background: (stores) => isAtOwnCluster(stores) && <ProgramEffects />,
+    background: (stores) => decidesOnPrograms(stores) && <ProgramEffects />,
     suggestion: (stores) => {
       const program = findRunningProgram(stores);
       return program !== null && <ProgramCard program={program} />;

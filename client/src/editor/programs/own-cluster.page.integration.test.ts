@@ -12,7 +12,7 @@ import { stripMarkup } from '../../ui/text/sentence.js';
 import { switchProtocol } from '../../workbench/frame/ProtocolMenu.js';
 import { chooseHeadline } from '../../workbench/headline/choose-headline.js';
 import { listOutcomes } from '../../workbench/history/outcomes.js';
-import { runProgram } from './actions.js';
+import { findRunningProgram, runProgram } from './actions.js';
 import { chooseSource, saveConsent } from './consent.js';
 
 const turnMs = 100;
@@ -119,6 +119,19 @@ test('needs consent even if the host signs a list of co-hosts like a teacher’s
   expect([choose(true), choose(false)]).toEqual([null, 'theirs']);
   saveConsent(code, { wasAsked: true });
   expect(choose(false)).toBeNull();
+});
+
+test('asks for the consent that it needs in a room of several groups without a teacher', async () => {
+  const { room, learner, friend, stores, pass } = await openCluster();
+  const { groups } = learner.quorate;
+  programConsents.at(learner.quorate.room().code).erase();
+  await room.waitFor(groups.stop());
+  await room.waitFor(groups.split([[learner.id], [friend.id]], { includesHost: true }));
+  const options = readProgram('ping');
+  await room.waitFor(groups.start({ kind: 'protocol', protocol: 'custom', options }));
+  await pass(5_000);
+  expect(chooseSource(learner.room, options)).toBeNull();
+  expect(findRunningProgram(stores)).toMatchObject({ choice: null, author: learner.id });
 });
 
 test.each([
