@@ -95,7 +95,7 @@ test('on a phone, the card keeps its place, and can be skipped, hidden and shown
   const place = await card.boundingBox();
   await card.getByLabel('Skip or hide').click();
   await card.getByRole('button', { name: 'Skip this experiment' }).click();
-  await expect(card).toContainText('Who will lead next?', patiently);
+  await expect(card).toContainText('a real tab of its own', patiently);
   await expect(card).not.toContainText('must store');
   expect(await card.boundingBox()).toEqual(place);
   await card.getByLabel('Skip or hide').click();
@@ -103,7 +103,7 @@ test('on a phone, the card keeps its place, and can be skipped, hidden and shown
   await expect(card).toBeHidden();
   await page.locator('.top-bar summary').last().click();
   await page.getByRole('button', { name: 'Show suggestions' }).click();
-  await expect(card).toContainText('Who will lead next?');
+  await expect(card).toContainText('a real tab of its own');
 
   await page.locator('.protocol-name summary').click();
   await page.getByRole('button', { name: /^Best-effort broadcast/ }).click();
