@@ -113,7 +113,7 @@ const regainQuorum: Plan = {
   question: 'regainQuorum',
   follows: 'loseQuorum',
   isPossible: (table) =>
-    lacksQuorum(table) || (outcomes.findEndedOutage(table) !== null && isRecovering(table)),
+    table.up.length < table.quorum || (outcomes.findEndedOutage(table) !== null && isRecovering(table)),
   needs: [workingLinks, allCorrect],
   act: (table) =>
     table.leader && lacksQuorum(table) && !table.hasPendingCommand
@@ -384,12 +384,12 @@ function aSpareVote(table: TableState): Step | null {
   return table.up.length > table.quorum || hasLostLeader(table) ? null : bringBack(table);
 }
 
-/** Returns whether a former leader is down, or has returned and is catching up. */
+/** Returns whether a former leader is down, is starting, or is catching up. */
 function awaitsOldLeader(table: TableState): boolean {
   // A page that has opened since a voter went down does not know whether it led. It cannot have in a run's first epoch.
   const isLaterEpoch = table.up.some(({ observation }) => observation.epoch > 1);
   const isAway = table.voters.some(
-    (voter) => isDown(voter) && (voter.observation === null ? isLaterEpoch : claimsToLead(voter)),
+    (voter) => voter.state !== 'up' && (voter.observation === null ? isLaterEpoch : claimsToLead(voter)),
   );
   return isAway || (outcomes.hasOldLeaderReturned(table) && isRecovering(table));
 }
