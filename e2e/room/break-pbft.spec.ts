@@ -134,8 +134,9 @@ test('one phone chooses the messages of two replicas in the playground, and read
   await panel.getByRole('group').last().getByRole('button', { name: 'tea' }).click();
   await press('Send');
   await expect(panel).toContainText('accepted tea');
-  for (const title of [/is a backup/, /gets your COMMIT/, /’s.* COMMIT/]) {
-    await expect(page.getByRole('heading', { name: title })).toBeVisible();
+  // The heading names the node unless it is the user's own, which is the primary.
+  for (const heading of [/^PREPARE/, /^PRE-PREPARE.*COMMIT#1$/, /^PREPARE.*· #1$/]) {
+    await expect(panel.locator('.turn-heading')).toHaveText(heading);
     await press('Send');
   }
   await expect(panel).toContainText('may share only 2 nodes, and 2 are Byzantine');
