@@ -1,4 +1,5 @@
 export { assignmentCode, loadAssignments } from './monitor/assignment-check.js';
+export { isDiskLoss } from './monitor/disk-loss.js';
 export { EvidenceLog } from './monitor/evidence-log.js';
 export { listAgreementViolations, type MonitoredRun, SafetyMonitor } from './monitor/safety-monitor.js';
 export { findLatestLedEpoch, findLeader, listClaimants } from './nodes/leader.js';
@@ -6,7 +7,6 @@ export { NodeMonitor } from './nodes/node-monitor.js';
 export {
   emptyNodeTable,
   findCurrentState,
-  isDiskLoss,
   isDown,
   isLater,
   type KnownNode,

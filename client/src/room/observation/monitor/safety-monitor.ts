@@ -4,8 +4,8 @@ import { listDisabledRules, type NodeId, type RunId } from '@quorate/protocols/c
 import { findManifest } from '@quorate/protocols/manifest';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import type { SafetyReport } from '../../../api/types.js';
-import { isDiskLoss } from '../nodes/node-table.js';
 import { AssignmentCheck } from './assignment-check.js';
+import { isDiskLoss } from './disk-loss.js';
 
 /** The description of a run whose invariants are checked. */
 export type MonitoredRun = {

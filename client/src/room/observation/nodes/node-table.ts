@@ -1,6 +1,7 @@
 import { type Epoch, type NodeId, type Observation, serverInstanceName } from '@quorate/protocols/core';
 import type { TraceEvent } from '@quorate/runtime/trace';
 import { leftRoomCrashReason } from '../../../api/availability.js';
+import { isDiskLoss } from '../monitor/disk-loss.js';
 
 export type StateEvent = Extract<TraceEvent, { readonly type: 'state' }>;
 
@@ -270,11 +271,6 @@ export function reduceOwnTrace(table: NodeTable, events: readonly TraceEvent[]):
 
 export function isServerState(event: TraceEvent): event is StateEvent {
   return event.type === 'state' && event.instance === serverInstanceName;
-}
-
-/** Returns whether an event reports that a server has been restarted with an empty disk. */
-export function isDiskLoss(event: TraceEvent): boolean {
-  return event.type === 'started' && event.isDiskLost === true && event.instance === serverInstanceName;
 }
 
 /** Returns a node's current state, or undefined unless it is up. */
