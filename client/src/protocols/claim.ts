@@ -169,6 +169,7 @@ export type LogClaims = {
   'gave-way': 'node' | 'epoch' | 'otherEpoch';
   'catching-up': 'nodes';
   'caught-up': 'nodes' | 'other';
+  'nothing-lost': never;
   repairing: 'node' | 'nodes';
   repaired: 'nodes';
   'extra-entries': 'nodes' | 'other';
@@ -181,6 +182,8 @@ export type LogClaims = {
   superseded: 'node' | 'epoch';
   committed: 'node' | 'value' | 'origin';
   permanent: 'value' | 'count' | 'isLowerBound' | 'needed' | 'of';
+  stored: 'value' | 'count' | 'isLowerBound' | 'needed' | 'of';
+  'voted-once-for': 'value' | 'needed' | 'of';
   'voted-twice-for': 'value' | 'needed' | 'of';
   'chosen-for-slot': 'value';
   'ordered-after': 'value' | 'other' | 'otherValue';
@@ -207,7 +210,7 @@ export type ElectionClaims = {
   'failed-elections': 'count' | 'needed';
   'isolated-candidates': 'nodes' | 'epoch';
   'removed-candidate': 'node';
-  'won-term': 'node' | 'epoch' | 'count' | 'of';
+  'won-term': 'node' | 'epoch' | 'count' | 'needed' | 'of';
   'won-with-no-op': 'node' | 'epoch';
   'lost-quorum': 'node';
   'saw-higher-term': 'node' | 'other';
@@ -253,6 +256,7 @@ export type PaxosClaims = {
   'may-be-chosen': 'value' | 'count' | 'of';
   accepted: 'value';
   chosen: 'node' | 'value' | 'origin';
+  'quorum-accepted': 'value';
   'majority-accepted': 'value' | 'count' | 'of';
   outbid: 'value' | 'node' | 'epoch' | 'other' | 'otherEpoch';
   'too-late': 'value' | 'node' | 'epoch';

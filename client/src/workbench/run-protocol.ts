@@ -1,4 +1,5 @@
 import { computed } from '@preact/signals';
+import type { SafetyRule } from '@quorate/protocols/core';
 import type { ChangedRules } from '../api/cluster.js';
 import { findChangedRules, findVoterSetWithoutMajority, getQuorumSize } from '../api/majorities.js';
 import type { Cluster, RunIdentity } from '../cluster/cluster.js';
@@ -43,6 +44,11 @@ export function getRunProtocol(cluster: Cluster): ProtocolView {
 export function findRunRules(cluster: Cluster): ChangedRules | undefined {
   const run = findRunIdentity(cluster);
   return run === null ? undefined : findChangedRules(run.protocol, run.options, run.voters.length);
+}
+
+/** Returns whether the displayed run has switched a rule off. */
+export function isRuleOff(cluster: Cluster, rule: SafetyRule): boolean {
+  return findRunRules(cluster)?.disabledRules.includes(rule) === true;
 }
 
 /** Returns the UI strings for the running protocol, in the current language. */

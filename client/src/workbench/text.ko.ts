@@ -57,7 +57,7 @@ export const byzantineState: typeof byzantineStateText.value = {
     colluding: {
       name: '공모',
       label: '공모 중',
-      text: '공모(collusion)할 노드가 충분히 모이면 투표를 멈춥니다. 그중 하나가 프라이머리가 되면 일치성을 깹니다.',
+      text: '공모(collusion)할 노드가 충분히 모이면 투표를 멈춥니다. 그중 하나가 프라이머리가 되면 일치성을 깨려고 합니다.',
     },
     manual: { name: '직접 조종', label: '비잔틴', text: '사람이 메시지를 하나씩 고릅니다.' },
   },

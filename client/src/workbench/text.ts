@@ -43,7 +43,7 @@ export const byzantineStateText = defineText('byzantineState', {
     colluding: {
       name: 'Collude',
       label: 'colludes',
-      text: 'Waits until enough nodes collude. They withhold votes until one is the primary, then break agreement.',
+      text: 'Waits until enough nodes collude. They withhold votes until one is the primary, then try to break agreement.',
     },
     manual: { name: 'Played by hand', label: 'Byzantine', text: 'A person chooses each message.' },
   },

@@ -2,17 +2,21 @@ import {
   type AnyProtocol,
   maxVoters,
   nextInt,
+  noRuleChanges,
   pickRandom,
   type RandomState,
+  type RuleChanges,
   seedRandom,
 } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import { getSupportedStrategies } from '@quorate/runtime/faults';
 import type { Situation } from '@quorate/runtime/situation';
 import { QuorateError } from '../../src/api/error.js';
+import type { Json } from '../../src/api/types.js';
 import { getProtocolKind } from '../../src/cluster/cluster.js';
 import { SimulatedCluster } from '../../src/cluster/simulated/simulated-cluster.js';
 import { createBidirectionalFaults } from '../../src/cluster/state/faults/node-faults.js';
+import { replaceRules } from '../../src/workbench/rules/describe-rules.js';
 import { getChosenOptions } from '../../src/workbench/setup/run-choices.js';
 
 const names = [
@@ -48,14 +52,25 @@ export class RandomRun {
 
   static async start(protocol: string, size: number, seed: number, program?: Program): Promise<RandomRun> {
     const run = new RandomRun(size, seed, program?.protocol);
-    const { control, nodes } = run.cluster;
-    await control.speed.set(1 / 40);
-    await control.start({
+    await run.#start(
       protocol,
-      options: program ? { assignment: program.assignment } : getChosenOptions(protocol, size),
-      voters: nodes.value.slice(0, maxVoters).map(({ id }) => id),
-    });
-    run.cluster.advance(8_000);
+      program ? { assignment: program.assignment } : getChosenOptions(protocol, size),
+    );
+    return run;
+  }
+
+  /** Starts a run with other rules than the standard ones. */
+  static async startChanged(
+    protocol: string,
+    size: number,
+    seed: number,
+    changes: Partial<RuleChanges>,
+  ): Promise<RandomRun> {
+    const run = new RandomRun(size, seed, undefined);
+    await run.#start(
+      protocol,
+      replaceRules(getChosenOptions(protocol, size), { ...noRuleChanges, ...changes }),
+    );
     return run;
   }
 
@@ -77,6 +92,13 @@ export class RandomRun {
     this.cluster.advance(nextInt(this.#random, 300, 7_000));
     await control.pause();
     this.cluster.advance(0);
+  }
+
+  async #start(protocol: string, options: Json): Promise<void> {
+    const { control, nodes } = this.cluster;
+    await control.speed.set(1 / 40);
+    await control.start({ protocol, options, voters: nodes.value.slice(0, maxVoters).map(({ id }) => id) });
+    this.cluster.advance(8_000);
   }
 
   async #act(): Promise<unknown> {

@@ -103,6 +103,12 @@ test('every condition rejects a claim made at the wrong moment, and every field 
     'new-voters, condition 1',
     () => findFalseClaims([everyone], real, large.cluster.ownNode).length > 0,
   );
+  // Only a changed rule makes the protocols' guarantees false.
+  const changed = await RandomRun.startChanged('pbft', 4, 1, { disabledRules: ['commit-phase'] });
+  const unsafe = new RealCluster(getPlaygroundSource(changed, String));
+  for (const kind of claimKinds)
+    for (const [i, { holds }] of listChecks(sampleClaim(kind, random, unsafe.voters, ['pizza'])).entries())
+      moments.record(`${kind}, condition ${i + 1}`, () => !holds(unsafe, changed.cluster.ownNode));
   expect([...moments.list(false), ...fields.list(false)], 'mutants that survive').toEqual([]);
   expect(fields.list(true).length).toBeGreaterThan(100);
 });

@@ -3,6 +3,8 @@ import {
   formatBroadcastId,
   type Observation,
   type ProtocolKind,
+  type RuleChanges,
+  readRuleChanges,
   serverInstanceName,
 } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
@@ -31,6 +33,8 @@ const leaderRoles = ['leader', 'leading', 'primary'];
 /** Access to the processes of one run, in the playground or in a simulated room. */
 export type ClusterSource = {
   readonly protocol: string;
+  /** Absent if the run has the standard rules. */
+  readonly options?: unknown;
   readonly voters: readonly string[];
   readonly nodes: readonly string[];
   readonly submitted: readonly { readonly author: string; readonly value: string }[];
@@ -45,7 +49,7 @@ export type ClusterSource = {
 };
 
 export function getPlaygroundSource(
-  { cluster, submitted }: RandomRun,
+  { cluster, submitted }: Pick<RandomRun, 'cluster' | 'submitted'>,
   nameOf: ClusterSource['nameOf'],
 ): ClusterSource {
   const { history, setup } = cluster.run ?? expect.fail('no run');
@@ -56,7 +60,11 @@ export function getPlaygroundSource(
     nameOf,
     getRun: (node) => history.cluster.node(node).runtime?.run(history.cluster.options.run),
     getAbsence: () => undefined,
-    listStrategies: (node) => history.cluster.byzantineNodes.get(node)?.strategies ?? [],
+    listStrategies: (node) =>
+      history.cluster.byzantineNodes.get(node)?.strategies ??
+      (cluster.byzantineNodes.value.some((each) => each.node === node && each.strategy === 'colluding')
+        ? ['waiting-to-collude']
+        : []),
     isPaused: () => cluster.readStatus().paused,
     listFaults: () => history.cluster.faults.map(({ fault }) => fault),
     listEvents: () => history.trace.all,
@@ -90,7 +98,10 @@ export class RealCluster {
   readonly kind: ProtocolKind | undefined;
   readonly oracle: Oracle;
   readonly voters: readonly string[];
+  /** Under Paxos, the quorum of phase 2. */
   readonly quorum: number;
+  readonly standardQuorum: number;
+  readonly changes: RuleChanges;
   readonly #source: ClusterSource;
 
   constructor(source: ClusterSource) {
@@ -102,7 +113,10 @@ export class RealCluster {
     this.kind = manifest?.kind;
     this.oracle = findOracle(this.protocol) ?? expect.fail(`${this.protocol} has no oracle`);
     const faulty = manifest?.faultModel.maxByzantineNodes?.(this.voters.length) ?? 0;
-    this.quorum = Math.floor((this.voters.length + faulty) / 2) + 1;
+    this.changes = readRuleChanges(source.options);
+    const { quorumSize, phase2QuorumSize } = this.changes.quorumSizes;
+    this.standardQuorum = Math.floor((this.voters.length + faulty) / 2) + 1;
+    this.quorum = quorumSize ?? phase2QuorumSize ?? this.standardQuorum;
     this.read();
   }
 

@@ -138,7 +138,7 @@ test('a lost disk is on the timeline, and is named as the cause of a lost entry'
   await act(quorate.restart(idOf('Kim'), { emptyDisk: true }));
   expect(readTimeline(stores).at(-1)).toBe('Kim restarted with an empty disk.');
   expect(readHeadline(stores)).toMatch(/^Your node has lost its disk/);
-  expect(readReason()).toMatch(/^It restarted without anything/);
+  expect(readReason()).toMatch(/ restarted without anything/);
   expect(quorate.safety()?.invariants.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
 
   for (const name of ['Ada', 'Tomás', 'Kim']) await act(quorate.crash(idOf(name)));

@@ -207,7 +207,7 @@ export const multiPaxosRules: typeof multiPaxosRulesText.value = {
     }),
     'chosen-received': ({ me, from, first, last }) => ({
       did: `${josa(me, '이/가')} ${formatSlots(first, last)}을 학습했습니다.`,
-      because: `${josa(from, '이/가')} 이미 학습한 값이고, 선택된 값은 바뀌지 않습니다.`,
+      because: `${josa(from, '이/가')} 이미 학습한 값이고, Paxos는 노드의 보고를 그대로 믿습니다.`,
     }),
     'already-learned': ({ me, chosenIndex }) => ({
       did: `${josa(me, '이/가')} 새로 학습한 것은 없습니다.`,

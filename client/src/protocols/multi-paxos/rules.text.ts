@@ -207,7 +207,7 @@ export const multiPaxosRulesText = defineText<BallotRulesText<typeof multiPaxosR
     }),
     'chosen-received': ({ me, from, first, last }) => ({
       did: `${me} learned ${formatSlots(first, last)}.`,
-      because: `${from} has learned what is chosen there, and a chosen value never changes.`,
+      because: `${from} has learned what is chosen there, and Paxos trusts its nodes.`,
     }),
     'already-learned': ({ me, chosenIndex }) => ({
       did: `${me} learned nothing new.`,

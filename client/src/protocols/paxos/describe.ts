@@ -1,4 +1,4 @@
-import { hasChangedQuorum, majority, readRuleChanges } from '@quorate/protocols/core';
+import { majority, readRuleChanges } from '@quorate/protocols/core';
 import { getBallotOwner } from '@quorate/protocols/paxos';
 import { isTyped } from '../../cluster/state/narration/command-entry.js';
 import { listCurrentStates } from '../../cluster/state/narration/current-state.js';
@@ -48,10 +48,7 @@ export function describePaxos(given: NarratedRun, episode: Episode): Progress {
       stage: 'decided',
       text: describeCommand('chosen', run, { ...toRequest(chosen), text: value }),
       why: [
-        explainContest(run, episode, chosen, acceptors) ??
-          (hasChangedQuorum(options)
-            ? { kind: 'acceptances', needed, ...tally }
-            : { kind: 'majority-accepted', value, ...tally }),
+        explainContest(run, episode, chosen, acceptors) ?? { kind: 'majority-accepted', value, ...tally },
       ],
     };
   }

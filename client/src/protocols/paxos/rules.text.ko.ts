@@ -135,7 +135,7 @@ export const paxosRules: typeof paxosRulesText.value = {
     }),
     'already-learned': ({ me }) => ({
       did: `${josa(me, '이/가')} 새로 학습한 것은 없습니다.`,
-      because: '선택된 값을 이미 알고 있고, 그 값은 바뀌지 않습니다.',
+      because: '선택된 값을 이미 알고 있고, 그 값을 그대로 유지합니다.',
     }),
     'chosen-sent': ({ me, from, value }) => ({
       did: `${josa(me, '이/가')} ${josa(value, '이/가')} 선택되었다고 답했습니다.`,

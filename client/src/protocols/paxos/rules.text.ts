@@ -138,7 +138,7 @@ export const paxosRulesText = defineText<BallotRulesText<typeof paxosRules>>('pa
     }),
     'already-learned': ({ me }) => ({
       did: `${me} learned nothing new.`,
-      because: `${me} already knows the chosen value, which never changes.`,
+      because: `${me} already knows a chosen value, and keeps it.`,
     }),
     'chosen-sent': ({ me, from, value }) => ({
       did: `${me} answered that ${value} is chosen.`,

@@ -95,7 +95,7 @@ export const pbftReasons: typeof pbftReasonsText.value = {
   }),
   'pre-prepared': ({ me, sequence, digest }) => ({
     did: `${josa(me, '이/가')} 순번 ${sequence}에 ${josa(digest, '을/를')} 수락하고 PREPARE로 투표합니다.`,
-    because: '프라이머리가 서명한 제안이고, 이 뷰에서 그 순번에 다른 요청을 수락한 적이 없습니다.',
+    because: '프라이머리가 서명한 제안이고, 이 뷰에서 그 순번에 다른 요청을 수락한 기록이 없습니다.',
   }),
   'conflicting-pre-prepare': (values) => ({
     did: `${josa(values.me, '이/가')} 두 번째 PRE-PREPARE를 거절했습니다.`,
@@ -134,7 +134,7 @@ export const pbftReasons: typeof pbftReasonsText.value = {
     because: `${needed}표가 필요한데 ${count}표뿐입니다(${countPrepares(count)}).`,
   }),
   prepared: ({ me, sequence, digest, count }) => ({
-    did: `${josa(me, '이/가')} 순번 ${sequence}의 ${digest}에 대해 prepared 상태가 되어 COMMIT을 보냅니다.`,
+    did: `${josa(me, '이/가')} 순번 ${sequence}의 ${digest}에 대해 prepared 상태가 되었습니다.`,
     because: `자기 표를 포함해 정족수인 ${count}표가 모였습니다(${countPrepares(count)}).`,
   }),
   'late-prepare': ({ me }) => ({

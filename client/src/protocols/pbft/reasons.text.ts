@@ -106,7 +106,7 @@ export const pbftReasonsText = defineText<RulesText<typeof pbftRules>['reasons']
   }),
   'pre-prepared': ({ me, sequence, digest }) => ({
     did: `${me} accepted ${digest} for sequence number ${sequence}, and votes for it with PREPARE.`,
-    because: `The primary signed the proposal, and ${me} has accepted no other for that number in this view.`,
+    because: `The primary signed the proposal, and ${me} has no record of another for that number in this view.`,
   }),
   'conflicting-pre-prepare': (values) => ({
     did: `${values.me} rejected a second PRE-PREPARE.`,
@@ -145,7 +145,7 @@ export const pbftReasonsText = defineText<RulesText<typeof pbftRules>['reasons']
     because: `${me} has ${count} of the ${needed} votes that it needs: ${countPrepares(count)}.`,
   }),
   prepared: ({ me, sequence, digest, count }) => ({
-    did: `${me} is prepared for ${digest} at sequence number ${sequence}, and sends COMMIT.`,
+    did: `${me} is prepared for ${digest} at sequence number ${sequence}.`,
     because: `${me} has a quorum of ${formatCount(count, 'vote')}, counting its own: ${countPrepares(count)}.`,
   }),
   'late-prepare': ({ me }) => ({

@@ -96,7 +96,7 @@ export const pbft: typeof pbftText.value = {
     'slot:prepared': (me, d, name) =>
       `${summarizeNames(getReportingNodeNames(me, d, name))}에서 순번 ${appendKoreanParticle(formatEventField(d, 'sequence'), '이/가')} prepared 상태가 되었습니다: 레플리카 ${formatEventField(d, 'quorum')}개(정족수)가 ${formatEventField(d, 'request')}에 동의합니다.`,
     'slot:executed': (me, d, name) =>
-      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} COMMIT ${formatEventField(d, 'quorum')}개를 모아 순번 ${appendKoreanParticle(formatEventField(d, 'sequence'), '을/를')} 커밋하고 실행했습니다.`,
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 순번 ${appendKoreanParticle(formatEventField(d, 'sequence'), '을/를')} 커밋하고 실행했습니다.`,
     'slot:learned': (me, d, name) =>
       `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 순번 ${appendKoreanParticle(formatEventField(d, 'sequence'), '이/가')} 커밋된 것을 다른 레플리카에게서 알고 실행했습니다.`,
     'note:view-change': (me, d, name) =>
@@ -118,7 +118,7 @@ export const pbft: typeof pbftText.value = {
     'note:checkpoint-stable': (me, d, name) =>
       `${summarizeNames(getReportingNodeNames(me, d, name))}에서 순번 ${formatEventField(d, 'sequence')}의 체크포인트가 안정(stable) 상태가 되었습니다: 상태가 같은 레플리카가 정족수만큼 모였습니다.`,
     'note:state-diverged': (me, d) =>
-      `순번 ${formatEventField(d, 'sequence')}에서 ${me}의 상태가 정족수를 이룬 노드들과 다릅니다: 비잔틴 노드가 f개를 넘습니다.`,
+      `순번 ${formatEventField(d, 'sequence')}에서 ${me}의 상태가 정족수를 이룬 노드들과 다릅니다: 결함 노드가 f개를 넘거나 규칙이 바뀌었습니다.`,
     'note:state-requested': (me, d, name) =>
       `뒤처진 ${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}에게 순번 ${formatEventField(d, 'sequence')}의 상태를 요청합니다.`,
     'note:state-sent': (me, d, name) =>

@@ -95,7 +95,7 @@ export const pbftText = defineText('pbft', {
     'slot:prepared': (me, d, name) =>
       `Sequence number ${formatEventField(d, 'sequence')} is prepared on ${summarizeNames(getReportingNodeNames(me, d, name))}: a quorum of ${formatEventField(d, 'quorum')} agrees on ${formatEventField(d, 'request')}.`,
     'slot:executed': (me, d, name) =>
-      `${summarizeNames(getReportingNodeNames(me, d, name))} committed and executed sequence number ${formatEventField(d, 'sequence')}, with ${formatCount(Number(d['quorum']), 'COMMIT')}.`,
+      `${summarizeNames(getReportingNodeNames(me, d, name))} committed and executed sequence number ${formatEventField(d, 'sequence')}.`,
     'slot:learned': (me, d, name) =>
       `${summarizeNames(getReportingNodeNames(me, d, name))} learned from other replicas that sequence number ${formatEventField(d, 'sequence')} is committed, and executed it.`,
     'note:view-change': (me, d, name) =>
@@ -118,7 +118,7 @@ export const pbftText = defineText('pbft', {
     'note:checkpoint-stable': (me, d, name) =>
       `The checkpoint at sequence number ${formatEventField(d, 'sequence')} is stable on ${summarizeNames(getReportingNodeNames(me, d, name))}: a quorum has the same state.`,
     'note:state-diverged': (me, d) =>
-      `${me}’s state at sequence number ${formatEventField(d, 'sequence')} differs from a quorum’s: more than f replicas are Byzantine.`,
+      `${me}’s state at sequence number ${formatEventField(d, 'sequence')} differs from a quorum’s: more than f replicas are faulty, or a rule is changed.`,
     'note:state-requested': (me, d, name) =>
       `${me} is behind and requests the state at sequence number ${formatEventField(d, 'sequence')} from ${getNodeNameFromField(d, 'from', name)}.`,
     'note:state-sent': (me, d, name) =>

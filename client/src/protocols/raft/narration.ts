@@ -60,7 +60,7 @@ function explainWin({ state: { narration }, quorum }: NarratedRun, node: NodeId,
   );
   // The trace does not record the leader's vote for itself.
   const count = new Set([node, ...votes.map((vote) => vote.node)]).size;
-  return { kind: 'won-term', node, epoch, count, of: quorum.voters.length };
+  return { kind: 'won-term', node, epoch, count, needed: quorum.needed, of: quorum.voters.length };
 }
 
 function explainLeadership(run: NarratedRun, episode: Episode): readonly Claim[] | null {

@@ -97,7 +97,7 @@ export const raftRules: typeof raftRulesText.value = {
     'grant-vote': {
       name: '그 밖에는 투표',
       statement:
-        '다른 후보에게 투표하지 않았고 후보의 로그가 뒤처지지 않았으면, 현재 임기의 그 후보에게 투표합니다. 투표를 저장하고 타이머를 다시 시작합니다.',
+        '다른 후보에게 투표한 기록이 없고 후보의 로그가 뒤처지지 않았으면, 현재 임기의 그 후보에게 투표합니다. 투표를 저장하고 타이머를 다시 시작합니다.',
       prevents: '이 규칙이 없으면 아무도 당선되지 못합니다.',
     },
     'follow-leader': {
@@ -245,7 +245,7 @@ export const raftRules: typeof raftRulesText.value = {
     }),
     'vote-granted': (values) => ({
       did: `${josa(values.me, '이/가')} ${values.from}에게 투표했습니다.`,
-      because: `임기 ${values.term}에 다른 후보에게 투표하지 않았고, 후보의 로그가 뒤처지지 않았습니다. ${compareLogs(values)}`,
+      because: `임기 ${values.term}에 다른 후보에게 투표한 기록이 없고, 후보의 로그가 뒤처지지 않았습니다. ${compareLogs(values)}`,
     }),
     'leader-followed': ({ me, from, term }) => ({
       did: `${josa(me, '이/가')} ${josa(from, '을/를')} 따릅니다.`,
@@ -277,7 +277,7 @@ export const raftRules: typeof raftRulesText.value = {
     }),
     'committed-entry-kept': ({ me, from, index, term, ownTerm }) => ({
       did: `${josa(me, '이/가')} 커밋된 ${index}번 엔트리와 어긋나는 ${from}의 메시지를 무시했습니다.`,
-      because: `그 엔트리의 임기는 ${ownTerm}인데, 리더의 로그에서는 ${term}입니다. 디스크 유실이나 비잔틴 노드가 있어야 생기는 일이며, Raft는 이를 복구하지 못합니다.`,
+      because: `그 엔트리의 임기는 ${ownTerm}인데, 리더의 로그에서는 ${term}입니다. 디스크 유실, 규칙 변경 또는 비잔틴 노드가 있어야 생기는 일이며, Raft는 이를 복구하지 못합니다.`,
     }),
     'entries-stored': ({ me, from, prevLogIndex, prevLogTerm, ownTerm, first, last }) => ({
       did: `${josa(me, '이/가')} ${from}에게서 받은 ${josa(formatEntryRange(first, last), '을/를')} 저장했습니다.`,

@@ -258,7 +258,7 @@ export const raftRulesText = defineText<LogRulesText<typeof raftRules>>('raftRul
     }),
     'vote-granted': (values) => ({
       did: `${values.me} voted for ${values.from}.`,
-      because: `${values.me} has voted for nobody else in term ${values.term}, and the candidate’s log is up to date. ${compareLogs(values)}`,
+      because: `${values.me} has no record of a vote for anyone else in term ${values.term}, and the candidate’s log is up to date. ${compareLogs(values)}`,
     }),
     'leader-followed': ({ me, from, term }) => ({
       did: `${me} follows ${from}.`,
@@ -290,7 +290,7 @@ export const raftRulesText = defineText<LogRulesText<typeof raftRules>>('raftRul
     }),
     'committed-entry-kept': ({ me, from, index, term, ownTerm }) => ({
       did: `${me} ignored ${from}, whose log contradicts its committed entry ${index}.`,
-      because: `That entry has term ${ownTerm}, but the leader’s has term ${term}. Raft cannot repair this: it takes a lost disk or a Byzantine node.`,
+      because: `That entry has term ${ownTerm}, but the leader’s has term ${term}. Raft cannot repair this: it takes a lost disk, a changed rule or a Byzantine node.`,
     }),
     'entries-stored': ({ me, from, prevLogIndex, prevLogTerm, ownTerm, first, last }) => ({
       did: `${me} stored ${formatEntryRange(first, last)} from ${from}.`,

@@ -255,7 +255,7 @@ export const zabReasons: typeof zabReasonsText.value = {
   }),
   'committed-transaction-kept': ({ me, from, keep }) => ({
     did: `${subject(me)} 커밋된 트랜잭션을 지우라는 ${from}의 요청을 따르지 않았습니다.`,
-    because: `히스토리를 zxid ${keep}까지만 남기라는 요청입니다. 디스크 유실이나 비잔틴 노드가 있어야 생기는 일이며, ZAB는 이를 복구하지 못합니다.`,
+    because: `히스토리를 zxid ${keep}까지만 남기라는 요청입니다. 디스크 유실, 규칙 변경 또는 비잔틴 노드가 있어야 생기는 일이며, ZAB는 이를 복구하지 못합니다.`,
   }),
   'not-synchronized': ({ me, from }) => ({
     did: `${subject(me)} ${from}의 메시지를 처리하지 않았습니다.`,

@@ -154,7 +154,7 @@ export const zabReasonsText = defineText<LogRulesText<typeof zabRules>['reasons'
   }),
   'first-epoch': ({ me, leader }) => ({
     did: `${me} promised epoch 1 to ${leader === me ? 'itself' : leader} without an election.`,
-    because: `${me} had never promised an epoch, and ${leader} is the cluster’s first node.`,
+    because: `${me} had no promised epoch on its disk, and ${leader} is the cluster’s first node.`,
   }),
   'winner-predicted': (values) => ({
     did: `${values.me} chose ${values.node === values.me ? 'itself' : values.node} as the prospective leader, without counting votes.`,
@@ -265,11 +265,11 @@ export const zabReasonsText = defineText<LogRulesText<typeof zabRules>['reasons'
   }),
   'history-diverged': ({ me, from, keep }) => ({
     did: `${me} can’t synchronize with ${from}.`,
-    because: `${from} tells it to keep everything up to zxid ${keep}, but ${me} does not have that transaction there. That takes a disabled rule, a lost disk or a Byzantine node.`,
+    because: `${from} tells it to keep everything up to zxid ${keep}, but ${me} does not have that transaction there. That takes a disabled rule, a lost disk, a changed rule or a Byzantine node.`,
   }),
   'committed-transaction-kept': ({ me, from, keep }) => ({
     did: `${me} refused to delete a committed transaction for ${from}.`,
-    because: `${from} asks it to keep only its history up to zxid ${keep}. ZAB cannot repair this: it takes a lost disk or a Byzantine node.`,
+    because: `${from} asks it to keep only its history up to zxid ${keep}. ZAB cannot repair this: it takes a lost disk, a changed rule or a Byzantine node.`,
   }),
   'not-synchronized': ({ me, from }) => ({
     did: `${me} did not act on ${from}’s message.`,

@@ -109,7 +109,7 @@ export const zab: typeof zabText.value = {
         formatEventField(d, 'last'),
       ];
       const dropped = from === to ? `${to}번` : `${from}–${to}번`;
-      return `${appendKoreanParticle(me, '이/가')} 커밋되지 않은 ${dropped} 엔트리를 삭제했습니다(마지막 zxid ${last}).`;
+      return `${appendKoreanParticle(me, '이/가')} ${dropped} 엔트리를 삭제했습니다(마지막 zxid ${last}).`;
     },
     'note:epoch-adopted': (me, d, name) =>
       `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 에포크 ${formatEventField(d, 'epoch')}에서 ${appendKoreanParticle(getNodeNameFromField(d, 'leader', name), '을/를')} 따릅니다.`,

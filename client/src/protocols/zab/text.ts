@@ -105,8 +105,8 @@ export const zabText = defineText('zab', {
         formatEventField(d, 'last'),
       ];
       return from === to
-        ? `${me} truncated uncommitted entry ${to} (zxid ${last}).`
-        : `${me} truncated uncommitted entries ${from} to ${to} (last zxid ${last}).`;
+        ? `${me} truncated entry ${to} (zxid ${last}).`
+        : `${me} truncated entries ${from} to ${to} (last zxid ${last}).`;
     },
     'note:epoch-adopted': (me, d, name) => {
       const who = getReportingNodeNames(me, d, name);

@@ -1,4 +1,4 @@
-import { getRunProtocolText } from '../run-protocol.js';
+import { getRunProtocolText, isRuleOff } from '../run-protocol.js';
 import { type Stores, useStores, useViewStore } from '../stores/index.js';
 import { getTimeline } from '../stores/timeline.js';
 import { eventLogText, traceGapsText } from '../text.js';
@@ -138,7 +138,8 @@ function describeEventLogItem(stores: Stores, item: EventLogItem): string {
   const { sentences, unknown } = eventLogText.value;
   const name = (id: string): string => markUpNodeName(nameOf(id));
   const me = name(item.node);
-  const sentence = protocolSentences[item.code] ?? sentences[item.code];
+  const isExecuted = item.code === 'deduplicated' && isRuleOff(stores.cluster, 'deduplication');
+  const sentence = protocolSentences[isExecuted ? 'executed-again' : item.code] ?? sentences[item.code];
   const { value } = item.data;
   // A note's `value` is user-written text and must be redacted.
   const data = typeof value === 'string' ? { ...item.data, value: redact(value) } : item.data;

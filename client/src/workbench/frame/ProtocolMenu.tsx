@@ -1,4 +1,4 @@
-import { hasChangedQuorum } from '@quorate/protocols/core';
+import { hasChangedQuorum, noRuleChanges, readRuleChanges } from '@quorate/protocols/core';
 import { listProtocolNames } from '@quorate/protocols/manifest';
 import { canControl, getProtocolKind, getRunId, requireControl } from '../../cluster/cluster.js';
 import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
@@ -20,12 +20,14 @@ import { getEligibleVoterTabs } from '../../cluster/state/membership/tabs.js';
 import { keepOrSuggestVoters } from '../../cluster/state/membership/voters.js';
 import { type Action, ActionButton } from '../actions/action.js';
 import { findLockedActivity, openRules } from '../rules/actions.js';
+import { areSameRules } from '../rules/describe-rules.js';
 import { chooseProtocol, getChosenOptions } from '../setup/run-choices.js';
 import { editSituation, openEditor, returnToSituation } from '../situation/actions.js';
 
 /** Names the running protocol. If this tab may, it opens a menu that starts another, or this one again. */
 export function ProtocolMenu() {
-  const { cluster, room } = useStores();
+  const stores = useStores();
+  const { cluster, room } = stores;
   const text = actionText.value;
   const { protocol } = cluster.status.value;
   if (protocol === null) return null;
@@ -46,7 +48,7 @@ export function ProtocolMenu() {
             key={each}
             protocol={each}
             label={getProtocolName(each)}
-            description={getProtocolView(each).text.value.survives}
+            description={describeTolerance(stores, each)}
           />
         ))}
         <Slot name="protocolItems" />
@@ -58,6 +60,14 @@ export function ProtocolMenu() {
       </Menu>
     </div>
   );
+}
+
+/** Says what a protocol survives, unless it would start with the teacher's changed rules. */
+function describeTolerance(stores: Stores, protocol: string): string | undefined {
+  const locked = findLockedActivity(stores);
+  const isChanged =
+    locked?.protocol === protocol && !areSameRules(readRuleChanges(locked.options), noRuleChanges);
+  return isChanged ? undefined : getProtocolView(protocol).text.value.survives;
 }
 
 /** The menu item that starts the running protocol again, from the run's situation if it has one. */

@@ -10,9 +10,9 @@ import { features, type HeadlineClaims } from '../feature.js';
 import { getDisplayedRun, getRunProtocol } from '../run-protocol.js';
 import { describeViolation } from '../safety/describe-violation.js';
 import { findAgreementViolation } from '../safety/displayed-safety.js';
-import { listLostDisks } from '../safety/lost-disks.js';
 import type { Stores } from '../stores/index.js';
 import { listFaultCauses, precedesElection } from './causes.js';
+import { limitToRun } from './guarantees.js';
 import { describeOpening } from './opening.js';
 import { describeOwnCommand, findOwnCommand, findWaitingCommand } from './own-command.js';
 
@@ -44,10 +44,11 @@ export function narrate(stores: Stores): HeadlineClaims | null {
   const state = { ...run.state, narration: { ...narration, nodeTable, cut } };
   const sentence =
     awaited.length === 0 && nodeTable.size > 0 ? narrateEpisode(stores, { ...run, state }) : null;
+  if (sentence === null) return isLive && connection !== null ? describeWaiting(run, awaited) : null;
   // After a dismissed violation, a reason such as "a quorum has it" would sound like a success.
-  if (sentence !== null && findAgreementViolation(stores) !== null)
+  if (findAgreementViolation(stores) !== null)
     return { ...sentence, why: [{ kind: 'agreement-broken' }], isAboutLie: false };
-  return sentence ?? (isLive && connection !== null ? describeWaiting(run, awaited) : null);
+  return { ...sentence, why: limitToRun(stores, sentence.why) };
 }
 
 function toHeadline({ text, why }: ExplainedClaim): HeadlineClaims {
@@ -77,10 +78,7 @@ function narrateEpisode(stores: Stores, run: NarratedRun): HeadlineClaims | null
   if (isAllDown && !notes.some(({ code }) => code === 'program-failed'))
     return {
       text: [{ kind: 'all-down' }],
-      why:
-        committed.size === 0 || listLostDisks(stores).length > 0
-          ? []
-          : [{ kind: 'safe-on-disk', count: committed.size }],
+      why: committed.size === 0 ? [] : [{ kind: 'safe-on-disk', count: committed.size }],
     };
   const causes = [
     ...features.value.flatMap((feature) => feature.causes?.(stores, run) ?? []),

@@ -20,7 +20,7 @@ import { listAgreementViolations } from '../../room/observation/index.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { joinSentences, markUpNodeName } from '../../ui/text/sentence.js';
 import { renderClaims } from '../headline/sentences/render.js';
-import { getQuorumConfig, getRunProtocolText } from '../run-protocol.js';
+import { getQuorumConfig, getRunProtocolText, isRuleOff } from '../run-protocol.js';
 import { isSpare, listMilestones, type Milestone, type Source } from './milestones.js';
 import { historyText } from './text.js';
 
@@ -201,7 +201,7 @@ export function describeTimelineEvent(stores: Source, event: TimelineEvent): str
       return text.truncated(name(event.node), event.first, event.last);
     case 'retried':
     case 'deduplicated':
-      return text[event.kind](quoteUserText(event.entry.text));
+      return describeRetry(stores, event.kind, quoteUserText(event.entry.text));
     case 'equivocation':
       return text.equivocation(wording.leader);
     case 'prepare':
@@ -230,6 +230,11 @@ export function describeTimelineEvent(stores: Source, event: TimelineEvent): str
     case 'program-failed':
       return describeStop(event.problem, event.nodes.map(name));
   }
+}
+
+function describeRetry({ cluster }: Source, kind: 'retried' | 'deduplicated', command: string): string {
+  const isExecuted = kind === 'deduplicated' && isRuleOff(cluster, 'deduplication');
+  return historyText.value[isExecuted ? 'executedAgain' : kind](command);
 }
 
 /** Returns whether agreement is violated, and some node has received another command or a no-op in an entry's place. */

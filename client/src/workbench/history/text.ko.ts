@@ -38,7 +38,8 @@ export const history: typeof historyText.value = {
     `${appendKoreanParticle(node, '이/가')} 리더의 로그에 맞추려고 ${appendKoreanParticle(formatEntryRange(first, last), '을/를')} 버렸습니다.`,
   retried: (word) => `${object(word)} 다시 보냈습니다.`,
   deduplicated: (word) => `두 번째 ${appendKoreanParticle(`“${word}”`, '은/는')} 중복이어서 건너뛰었습니다.`,
-  equivocation: (leader) => `${subject(leader)} 노드마다 다른 값을 제안해 거짓말을 했습니다.`,
+  executedAgain: (word) => `두 번째 “${word}”도 실행했습니다.`,
+  equivocation: (leader) => `${subject(leader)} 서로 충돌하는 제안을 보냈습니다.`,
   prepared: (node, epoch) =>
     `${subject(node)} ${appendKoreanParticle(epoch, '으로/로')} Prepare를 보냈습니다.`,
   proposed: (node, value) => `${subject(node)} ${object(value)} 제안했습니다.`,

@@ -34,6 +34,8 @@ export function InvariantsPanel() {
   const { paperInvariants } = getRunProtocol(cluster);
   const inPaper = safety.invariants.filter(({ invariant }) => paperInvariants?.names.includes(invariant));
   const others = safety.invariants.filter((invariant) => !inPaper.includes(invariant));
+  const rules = findRunRules(cluster);
+  const hasFaultModel = getProtocolKind(cluster) !== 'custom' && !(rules && isUnsafe(rules));
   return (
     <section class="panel safety" aria-label={text.title}>
       <header>
@@ -53,7 +55,7 @@ export function InvariantsPanel() {
       )}
       <InvariantList invariants={others} safety={safety} />
       <p class="muted">
-        {getProtocolKind(cluster) !== 'custom' && text.tolerance(safety.byzantineTolerated)}
+        {hasFaultModel && text.tolerance(safety.byzantineTolerated)}
         {safety.excluded.length > 0 && ` ${text.leftOut(safety.excluded.length)}`}
       </p>
     </section>

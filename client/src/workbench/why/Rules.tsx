@@ -1,18 +1,37 @@
+import { hasChangedQuorum } from '@quorate/protocols/core';
 import { useState } from 'preact/hooks';
 import { listRules, type Rule } from '../../protocols/rule-book.js';
 import { Button } from '../../ui/Button.js';
-import { getRunProtocol } from '../run-protocol.js';
+import { findRunRules, getRunProtocol } from '../run-protocol.js';
 import { useStores, useViewStore } from '../stores/index.js';
 import { whyText } from './text.js';
 import './why.css';
 
+/** The rules whose statements give the standard size of a quorum, in the protocols that let a run set another. */
+const quorumRules: ReadonlySet<string> = new Set([
+  'win-majority',
+  'commit-on-majority',
+  'pre-vote',
+  'check-quorum',
+  'confirm-reads',
+  'wait-for-majority',
+  'adopt-accepted-value',
+  'learn-from-majority',
+  'quorums',
+  'prepare-quorum',
+  'commit-phase',
+]);
+
 /** A rule's name, its source, and its statement. */
 export function RuleStatement({ rule }: { readonly rule: Rule }) {
   const isOff = useViewStore().safety.value?.disabledRules.some((id) => id === rule.id) === true;
+  const rules = findRunRules(useStores().cluster);
+  const isResized = !isOff && quorumRules.has(rule.id) && hasChangedQuorum(rules?.quorumSizes);
   return (
     <p class="rule-statement">
       <b>{rule.name}</b> <small>({rule.source})</small>
       {isOff && <span class="why-warning"> {whyText.value.switchedOff}</span>}
+      {isResized && <span class="why-warning"> {whyText.value.otherQuorum}</span>}
       <span class="rule-words">{rule.statement}</span>
     </p>
   );

@@ -38,7 +38,7 @@ export const why: typeof whyText.value = {
       '클라이언트는 결과를 받지 못해 명령이 유실되었는지 알 수 없었습니다. 그래서 같은 명령을 다시 보냈습니다.',
     deduplicated: '클라이언트가 같은 명령을 여러 번 보냈고, 먼저 보낸 명령이 이미 실행되었습니다.',
     equivocation:
-      '비잔틴 프라이머리가 규칙을 어기고 한 순번을 두 요청에 붙였습니다. 그래서 백업들의 표가 서로 달라졌습니다.',
+      '프라이머리가 규칙을 어기고 한 순번을 두 요청에 붙였습니다. 비잔틴 노드이거나 디스크를 잃은 노드입니다.',
   },
   byzantine: (node) =>
     `${appendKoreanParticle(node, '은/는')} 비잔틴 노드여서 이 규칙과 다른 메시지를 보낼 수 있습니다.`,
@@ -46,6 +46,7 @@ export const why: typeof whyText.value = {
     `보낸 노드 ${appendKoreanParticle(node, '은/는')} 비잔틴 노드여서 다른 노드에는 다른 내용을 보냈을 수 있습니다.`,
   byRule: (name, source) => `(${name}, ${source})`,
   switchedOff: '이 실행에서는 꺼져 있습니다.',
+  otherQuorum: '이 실행에서는 정족수 크기를 따로 정했습니다.',
   neighbours: '앞뒤 규칙과 함께 보기',
   allRules: (protocol) => `${protocol} 규칙 전체`,
   oneGroup: '이 묶음만 보기',

@@ -28,7 +28,7 @@ const causes = {
     'The client had no result, so it could not know whether the command was lost. It sent the same command again.',
   deduplicated: 'The client sent the command more than once, and an earlier copy had already been executed.',
   equivocation:
-    'A Byzantine primary gave one sequence number to two requests, which the rules forbid. The backups’ votes then differed.',
+    'The primary gave one sequence number to two requests, which the rules forbid. It is Byzantine, or has lost its disk.',
 };
 
 /** The text around a reason and its rule. Callers pass names already marked up. */
@@ -51,6 +51,7 @@ export const whyText = defineText('why', {
     `The sender, ${node}, is Byzantine, so it may have sent the others something different.`,
   byRule: (name: string, source: string) => `(${name}, ${source})`,
   switchedOff: 'Switched off in this run.',
+  otherQuorum: 'This run sets its own quorum size.',
   neighbours: 'Show it among the other rules',
   allRules: (protocol: string) => `All rules of ${protocol}`,
   oneGroup: 'Only this group',

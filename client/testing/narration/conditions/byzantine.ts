@@ -25,7 +25,7 @@ export const byzantineConditions: Conditions<ByzantineClaims> = {
         (node) => node.strategies.includes('equivocating') && (!node.isLeader || real.isStale(node)),
       ),
   ),
-  'needs-colluders': ({ count }, real) => count === real.voters.length - real.quorum + 1,
+  'needs-colluders': ({ count }, real) => count === real.voters.length - real.standardQuorum + 1,
   'may-break': (_, real) =>
     real.running.some(({ isLeader, strategies }) => isLeader && strategies.includes('colluding')) &&
     real.nodes.filter(({ strategies }) => strategies.includes('colluding')).length >=
@@ -80,8 +80,9 @@ export const violationConditions: Conditions<ViolationClaims> = {
   'were-byzantine': [each(({ wasByzantine }) => wasByzantine), isTolerance],
   accused: ({ count }, real) =>
     count > 0 && count <= real.nodes.filter(({ wasByzantine }) => wasByzantine).length,
-  // The fuzzers keep the standard rules.
-  'unsafe-rules': unexpected,
+  'unsafe-rules': ({ rules: { disabledRules, quorumSizes } }, { changes }) =>
+    disabledRules.every((rule) => changes.disabledRules.includes(rule)) &&
+    Object.entries(quorumSizes).every(([option, size]) => Object(changes.quorumSizes)[option] === size),
   'program-problem': unexpected,
   'program-explanation': unexpected,
 };

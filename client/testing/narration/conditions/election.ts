@@ -44,11 +44,11 @@ export const electionConditions: Conditions<ElectionClaims> = {
   ],
   'removed-candidate': each(({ id, isUp }, real) => isUp && !real.voters.includes(id)),
   'won-term': (claim, real) => {
-    const { node, epoch, count, of } = claim;
+    const { node, epoch, count } = claim;
     const votes = real
       .listNotes('vote-granted')
       .filter(({ data }) => data['to'] === node && data['term'] === epoch);
-    return hasWon(claim, real) && count <= votes.length + 1 && of === real.voters.length;
+    return hasWon(claim, real) && count <= votes.length + 1 && isQuorum(claim, real);
   },
   'won-with-no-op': (claim, real) =>
     hasWon(claim, real) &&

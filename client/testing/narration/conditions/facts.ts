@@ -1,3 +1,4 @@
+import type { SafetyRule } from '@quorate/protocols/core';
 import type { ClaimFields } from '../../../src/protocols/claim.js';
 import { omitPath, type RealEntry } from '../oracles.js';
 import type { RealCluster, RealNode } from '../real-cluster.js';
@@ -30,6 +31,21 @@ export function hasRole(real: RealCluster, role: string, epoch?: number): boolea
 
 export function isQuorum({ needed, of }: With<'needed' | 'of'>, real: RealCluster): boolean {
   return needed === real.quorum && of === real.voters.length;
+}
+
+/** Returns the condition that a run has not switched a rule off. */
+export const follows =
+  (rule: SafetyRule) =>
+  (_: unknown, real: RealCluster): boolean =>
+    !real.changes.disabledRules.includes(rule);
+
+/** Returns whether a run meets the assumptions of its protocol's guarantees: the standard rules, and no lost disk. */
+export function isAsPublished(_: unknown, real: RealCluster): boolean {
+  const { disabledRules, quorumSizes } = real.changes;
+  return (
+    disabledRules.length + Object.keys(quorumSizes).length === 0 &&
+    !real.listEvents('started').some(({ isDiskLost }) => isDiskLost)
+  );
 }
 
 export function hasWon({ node, epoch }: With<'node' | 'epoch'>, real: RealCluster): boolean {

@@ -5,7 +5,9 @@ import { type Conditions, denial } from './condition.js';
 import {
   countSupporters,
   each,
+  follows,
   has,
+  isAsPublished,
   isCommitted,
   isNoCommandLost,
   isPending,
@@ -59,14 +61,12 @@ export const logConditions: Conditions<LogClaims> = {
     isLaterEpochLed,
   ],
   'catching-up': each((node, real) => !hasCaughtUp(node, real)),
-  'caught-up': [
-    ({ nodes, other }, real) =>
-      !nodes.includes(other) &&
-      [...nodes, other]
-        .map((id) => real.node(id))
-        .every((node) => node.leader === other && hasCaughtUp(node, real)),
-    denial(isNoCommandLost),
-  ],
+  'caught-up': ({ nodes, other }, real) =>
+    !nodes.includes(other) &&
+    [...nodes, other]
+      .map((id) => real.node(id))
+      .every((node) => node.leader === other && hasCaughtUp(node, real)),
+  'nothing-lost': [denial(isNoCommandLost), isAsPublished],
   repairing: ({ node, nodes }, real) => {
     const { isLeader, log } = real.node(node);
     return (
@@ -110,9 +110,11 @@ export const logConditions: Conditions<LogClaims> = {
     epoch > real.node(node).epoch &&
     real.nodes.some((other) => other.epoch >= epoch),
   committed: isCommitted,
-  permanent: [hasCopies, isQuorum, isCommitted],
-  'voted-twice-for': [runs('pbft'), isQuorum, isCommitted],
-  'chosen-for-slot': [runs('multi-paxos'), isCommitted],
+  permanent: [hasCopies, isQuorum, isCommitted, isAsPublished],
+  stored: [hasCopies, isQuorum, isCommitted],
+  'voted-once-for': [runs('pbft'), isQuorum, isCommitted, (_, real) => !follows('commit-phase')(_, real)],
+  'voted-twice-for': [runs('pbft'), isQuorum, isCommitted, follows('commit-phase')],
+  'chosen-for-slot': [runs('multi-paxos'), isCommitted, isAsPublished],
   'ordered-after': ({ value, other, otherValue }, real) =>
     real.nodes.some(({ log }) =>
       log.some((entry, i) => has(entry, otherValue) && entry.author === other && has(log[i + 1], value)),
@@ -124,6 +126,7 @@ export const logConditions: Conditions<LogClaims> = {
       listPlaces(real, value).map((place) => place[real.protocol === 'multi-paxos' ? 'index' : 'epoch']),
     ).size > 1,
   deduplicated: ({ value }, real) =>
+    follows('deduplication')(value, real) &&
     real.nodes.some(({ log }) => log.filter((entry) => entry?.value === value).length > 1),
   // A Raft follower does not trace its entries.
   overwritten: ({ node, value }, real) =>

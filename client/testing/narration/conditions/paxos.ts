@@ -4,6 +4,7 @@ import { type Conditions, denial } from './condition.js';
 import {
   hasRole,
   haveRole,
+  isAsPublished,
   isChosen,
   isCommitted,
   isNothingCommitted,
@@ -36,7 +37,9 @@ export const paxosConditions: Conditions<PaxosClaims> = {
   'may-be-chosen': [hasAcceptances, ({ value }, real) => listAdoptions(real, value).length > 0],
   accepted: ({ value }, real) => real.nodes.some(({ log }) => log[1]?.value === value),
   chosen: (claim, real) => (claim.origin === 'situation' ? isChosen(claim, real) : isCommitted(claim, real)),
+  'quorum-accepted': isChosenOrCommitted,
   'majority-accepted': [
+    isAsPublished,
     ({ value, count, of }, real) =>
       of === real.voters.length &&
       count >= real.quorum &&
@@ -57,6 +60,10 @@ export const paxosConditions: Conditions<PaxosClaims> = {
     listAdoptions(real, value, node).some(({ data }) => data['by'] !== node),
   inherited: ({ value, node }, real) => listAdoptions(real, value, node).length > 0,
 };
+
+function isChosenOrCommitted({ value }: With<'value'>, real: RealCluster): boolean {
+  return real.kind === 'decision' ? isChosen({ value }, real) : isCommitted({ value }, real);
+}
 
 function proposes({ node, value }: With<'node' | 'value'>, real: RealCluster): boolean {
   const choice = real.listEvents('note', node).findLast(({ code }) => code.startsWith('value-'));

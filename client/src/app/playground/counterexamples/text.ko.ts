@@ -174,7 +174,7 @@ export const counterexamples: typeof counterexamplesText.value = {
       quorum: {
         steps: [
           '프라이머리 S1이 비잔틴이 됩니다. pizza와 tea가 제출됩니다.',
-          'S1이 세 단계 모두 S2에는 pizza를, S3에는 tea를 보냅니다.',
+          'S1이 PRE-PREPARE와 COMMIT으로 S2에는 pizza를, S3에는 tea를 보냅니다.',
         ],
         violated: '두 정족수가 비잔틴인 S1에서만 겹칩니다. S2는 pizza를, S3은 tea를 실행했습니다.',
         held: '어느 값도 3표가 안 됩니다. 크기 3인 정족수는 정상 레플리카에서 겹칩니다.',
@@ -182,7 +182,7 @@ export const counterexamples: typeof counterexamplesText.value = {
       'commit-phase': {
         steps: [
           'S1이 pizza를 제안합니다. 메시지가 유실되어 S3만 prepared가 됩니다.',
-          'S3이 끊깁니다. 나머지가 뷰를 바꾸고 S2가 tea를 제안합니다.',
+          'S3을 뺀 나머지가 뷰를 바꾸고 S2가 tea를 제안합니다.',
         ],
         violated: 'S3은 혼자만 prepared인 pizza를 실행했고, 새 뷰는 그것을 몰랐습니다.',
         held: 'S3은 COMMIT 3개를 기다렸습니다. 그래야 어느 뷰 변경에서도 pizza가 보고됩니다.',
@@ -190,7 +190,7 @@ export const counterexamples: typeof counterexamplesText.value = {
       'check-new-view': {
         steps: [
           'S2는 비잔틴입니다. 나머지가 pizza를 준비하고, COMMIT은 S1에만 모입니다.',
-          'tea가 제출됩니다. S1이 끊기고, 백업들이 S2에게 뷰 1을 요청합니다.',
+          'tea가 제출됩니다. S1 없이 백업들이 S2에게 뷰 1을 요청합니다.',
           'S2가 인증서를 어기고 pizza 자리에 tea를 제안합니다.',
         ],
         violated: '백업들이 NEW-VIEW를 그대로 믿었습니다. S1은 pizza를, 나머지는 tea를 실행했습니다.',
@@ -200,7 +200,7 @@ export const counterexamples: typeof counterexamplesText.value = {
         steps: [
           'S1, S2, S3이 pizza를 실행합니다. S4는 받지 못합니다.',
           'S1과 S2가 빈 디스크로 재시작합니다.',
-          'S3이 끊기고, S1이 tea를 제안합니다.',
+          'S1이 tea를 제안합니다. S3은 받지 못합니다.',
         ],
         keptDisk: 'S1과 S2가 디스크를 그대로 두고 재시작합니다.',
         violated: '잃은 디스크 둘은 장애 둘인데 f는 1입니다. tea가 pizza의 순번을 차지했습니다.',

@@ -184,7 +184,7 @@ export const counterexamplesText = defineText('counterexamples', {
       quorum: story({
         steps: [
           'S1, the primary, turns Byzantine. Pizza and tea are submitted.',
-          'S1 sends pizza to S2 and tea to S3, in all three phases.',
+          'S1 sends pizza to S2 and tea to S3, with PRE-PREPARE and COMMIT.',
         ],
         violated: 'Both quorums of 2 shared only the Byzantine S1. S2 executed pizza, and S3 tea.',
         held: 'Neither value has 3 votes. Two quorums of 3 would share a correct replica.',
@@ -192,7 +192,7 @@ export const counterexamplesText = defineText('counterexamples', {
       'commit-phase': story({
         steps: [
           'S1 proposes pizza. So many messages are lost that only S3 is prepared.',
-          'S3 is cut off. The others change the view, and S2 proposes tea.',
+          'Without S3, the others change the view, and S2 proposes tea.',
         ],
         violated: 'S3 executed pizza, which no other replica had prepared. The new view never saw it.',
         held: 'S3 waited for 3 COMMITs, which would prove that every view change reports pizza.',
@@ -200,7 +200,7 @@ export const counterexamplesText = defineText('counterexamples', {
       'check-new-view': story({
         steps: [
           'S2 is Byzantine. The others prepare pizza, and only S1 receives the COMMITs.',
-          'Tea is submitted. S1 is cut off, and the backups ask S2 to start view 1.',
+          'Tea is submitted. Without S1, the backups ask S2 to start view 1.',
           'S2 proposes tea in place of pizza, against the certificates.',
         ],
         violated: 'The backups trusted the NEW-VIEW. S1 executed pizza, and they executed tea.',
@@ -210,7 +210,7 @@ export const counterexamplesText = defineText('counterexamples', {
         steps: [
           'S1, S2 and S3 execute pizza. S4 misses it.',
           'S1 and S2 restart with empty disks.',
-          'S3 is cut off, and S1 proposes tea.',
+          'S1 proposes tea. S3 misses it.',
         ],
         keptDisk: 'S1 and S2 restart from their disks.',
         violated: 'Two lost disks are two faults, and f is 1. Tea took pizza’s sequence number.',

@@ -366,7 +366,13 @@ function describeLeader({ run, episode, rules }: LogContext, leader: NodeId): Pr
       epoch: previous.epoch,
       otherEpoch: epoch,
     });
-  if (returned.length > 0) return say('idle', 'leads', { kind: 'caught-up', nodes: returned, other: leader });
+  if (returned.length > 0)
+    return say(
+      'idle',
+      'leads',
+      { kind: 'caught-up', nodes: returned, other: leader },
+      { kind: 'nothing-lost' },
+    );
   const count = countSupporters(run, episode, leader);
   const kind = episode.returned.length > 0 ? 'leads' : 'still-leads';
   return say('idle', kind, { kind: 'quorum-present', count, needed, of: voters.length });

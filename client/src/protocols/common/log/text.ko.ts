@@ -27,6 +27,8 @@ export const logFamily: typeof logFamilyText.value = {
       `${me}의 클라이언트가 결과를 받지 못해 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '을/를')} 재시도했습니다(인덱스 ${formatEventField(d, 'index')}).`,
     deduplicated: (me, d) =>
       `인덱스 ${formatEventField(d, 'index')}에 있는 ${me}의 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '은/는')} 중복이어서 다시 실행하지 않습니다.`,
+    'executed-again': (me, d) =>
+      `인덱스 ${formatEventField(d, 'index')}에 있는 ${me}의 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '은/는')} 중복인데도 다시 실행합니다.`,
     'note:submitted': (me, d) =>
       `${me} 노드의 클라이언트가 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '을/를')} 보냈습니다.`,
     'note:committed': (me, d, name) =>

@@ -29,6 +29,8 @@ export const logFamilyText = defineText('logFamily', {
       `${me}’s client got no result and retried “${formatEventField(d, 'value')}”, now at index ${formatEventField(d, 'index')}.`,
     deduplicated: (me, d) =>
       `${me}’s “${formatEventField(d, 'value')}” at index ${formatEventField(d, 'index')} is a duplicate, so it is not executed again.`,
+    'executed-again': (me, d) =>
+      `${me}’s “${formatEventField(d, 'value')}” at index ${formatEventField(d, 'index')} is a duplicate, but it is executed again.`,
     'note:submitted': (me, d) => `The client on ${me} sent “${formatEventField(d, 'value')}”.`,
     'note:committed': (me, d, name) =>
       `${me} committed ${formatRangeFromFields(d, 'first', 'last', formatEntryRange)}, stored by a quorum: ${summarizeNames(getNodeNamesFromField(d, 'holders', name))}.`,

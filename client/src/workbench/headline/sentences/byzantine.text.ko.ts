@@ -27,7 +27,7 @@ export const byzantineSentences: typeof english.value = {
   'next-value-shows': '비잔틴 노드는 규칙을 어깁니다. 이 노드가 값을 보내면 어떻게 되는지 알 수 있습니다.',
   'harmless-follower': '엔트리는 리더만 보내므로 팔로워는 거짓말할 기회가 없습니다.',
   'needs-colluders': ({ count }) =>
-    `노드 ${count}개가 공모해야 공격을 시작합니다. 그보다 적으면 PBFT가 견딥니다.`,
+    `노드 ${count}개가 공모해야 공격을 시작합니다. 그보다 적으면 표준 PBFT가 견딥니다.`,
   'may-break': '공모하는 프라이머리는 다음 명령에서 일치성을 깰 수 있습니다.',
   'sent-conflicting': ({ node }, context) =>
     `${subject(context.isOwn ? '내 노드' : node)} ${listShares(context, object)} 보냈습니다.`,

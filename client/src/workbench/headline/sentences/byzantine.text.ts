@@ -32,7 +32,7 @@ export const byzantineSentences = defineText<Sentences<ByzantineClaims>>('byzant
   'next-value-shows': 'A Byzantine node breaks the rules. The next value that it sends will show the effect.',
   'harmless-follower': 'Only a leader sends entries, so a follower has nothing to lie about.',
   'needs-colluders': ({ count }) =>
-    `The attack starts once ${count} nodes collude, because PBFT tolerates fewer.`,
+    `The attack starts once ${count} nodes collude, because standard PBFT tolerates fewer.`,
   'may-break': 'A colluding primary can break agreement on the next command.',
   'sent-conflicting': ({ node }, context) =>
     `${context.isOwn ? 'You' : node} sent ${listShares(context).join(', and ')}.`,

@@ -28,7 +28,7 @@ export const clusterSentences: typeof english.value = {
   left: about('나갔습니다'),
   restarted: about('재시작했습니다'),
   'disk-lost': about('디스크를 잃었습니다'),
-  'state-forgotten': '저장하거나 응답했던 내용을 모두 잊은 채 재시작했습니다.',
+  'state-forgotten': about('저장하거나 응답했던 내용을 모두 잊은 채 재시작했습니다'),
   back: about('돌아왔습니다'),
   isolated: about('고립되었습니다'),
   partitions: ({ count }) => `네트워크가 ${count}개로 나뉘었습니다.`,

@@ -26,7 +26,8 @@ export const clusterSentences = defineText<Sentences<ClusterClaims>>('clusterSen
   left: about('has left', 'have left'),
   restarted: about('has restarted', 'have restarted'),
   'disk-lost': about('has lost its disk', 'have lost their disks'),
-  'state-forgotten': 'It restarted without anything that it had stored or acknowledged.',
+  'state-forgotten': ({ nodes }, { isOwn }) =>
+    `${isOwn ? 'Your node' : summarizeNames(nodes)} restarted without anything that it had stored or acknowledged.`,
   back: about('is back', 'are back'),
   isolated: about('is isolated', 'are isolated'),
   partitions: ({ count }) => `The network has ${count} partitions.`,
@@ -45,7 +46,7 @@ export const clusterSentences = defineText<Sentences<ClusterClaims>>('clusterSen
     `${formatNumber(count)} ${terms.committed} ${pluralize(count, 'command is', 'commands are')} safe on disk.`,
   running: ({ count, of }) => `${count} of ${of} nodes are running.`,
   'quorum-present': ({ count, needed, of }) =>
-    `A quorum is ${needed} of ${of} nodes, and ${count} take part.${count === needed ? ' There is no node to spare.' : ''}`,
+    `A quorum is ${needed} of ${of} nodes, and ${count} ${pluralize(count, 'takes', 'take')} part.${count === needed ? ' There is no node to spare.' : ''}`,
   'quorum-size': ({ needed, of }) => `Every decision needs a quorum: ${needed} of ${of} nodes.`,
   'too-many-faults': ({ waiting }) =>
     `Too many faults: ${waiting === null ? 'there is no quorum' : `“${waiting}” must wait`}.`,

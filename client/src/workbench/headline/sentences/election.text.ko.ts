@@ -26,11 +26,11 @@ export const electionSentences: typeof english.value = {
   'failed-elections': ({ count, needed }) =>
     `선거가 ${count}차례 연달아 실패했습니다. 후보는 다른 노드가 타임아웃되기 전에 ${needed}표를 모아야 합니다.`,
   'isolated-candidates': ({ nodes, epoch }) =>
-    `과반수 쪽은 계속 동작합니다. 고립된 ${topic(nodes)} 선거만 되풀이하다 임기가 ${formatNumber(epoch)}까지 올랐습니다.`,
+    `정족수가 있는 쪽은 계속 동작합니다. 고립된 ${topic(nodes)} 선거만 되풀이하다 임기가 ${formatNumber(epoch)}까지 올랐습니다.`,
   'removed-candidate': ({ node }) =>
     `${subject(node)} 구성에서 빠진 줄 모르고 선거를 열어 리더가 자꾸 물러납니다. 이 노드를 다운시키거나 CheckQuorum을 켜고 실행하세요.`,
-  'won-term': ({ node, epoch, count, of }) =>
-    `${subject(node)} 임기(term) ${formatNumber(epoch)}의 선거에서 ${2 * count > of ? `${of}표 중 ${count}표` : '정족수의 표'}를 얻어 당선되었습니다.`,
+  'won-term': ({ node, epoch, count, needed, of }) =>
+    `${subject(node)} 임기(term) ${formatNumber(epoch)}의 선거에서 ${count >= needed ? `${of}표 중 ${count}표` : '정족수의 표'}를 얻어 당선되었습니다.`,
   'won-with-no-op': ({ node, epoch }) =>
     `임기 ${formatNumber(epoch)}의 리더가 된 ${subject(node)} 이전 임기의 엔트리까지 커밋하려고 빈 엔트리(no-op)를 추가했습니다.`,
   'lost-quorum': ({ node }) =>

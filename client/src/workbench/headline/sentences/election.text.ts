@@ -28,12 +28,12 @@ export const electionSentences = defineText<Sentences<ElectionClaims>>('election
   'failed-elections': ({ count, needed }) =>
     `${count} terms have had no leader. A candidate needs ${needed} votes before any node times out again.`,
   'isolated-candidates': ({ nodes, epoch }) =>
-    `The majority still has a quorum. Without one, ${summarizeNames(nodes)} ${pluralize(nodes.length, 'keeps', 'keep')} timing out and ${pluralize(nodes.length, 'is', 'are')} now in term ${formatNumber(epoch)}.`,
+    `Other nodes still have a quorum. Without one, ${summarizeNames(nodes)} ${pluralize(nodes.length, 'keeps', 'keep')} timing out and ${pluralize(nodes.length, 'is', 'are')} now in term ${formatNumber(epoch)}.`,
   'removed-candidate': ({ node }) =>
     `${node} missed its removal and keeps deposing leaders. Crash it, or run with CheckQuorum.`,
   // The page may have missed some of the votes.
-  'won-term': ({ node, epoch, count, of }) =>
-    `${node} asked for votes, and won term ${formatNumber(epoch)} with ${2 * count > of ? `${count} of ${of}` : 'a quorum'}.`,
+  'won-term': ({ node, epoch, count, needed, of }) =>
+    `${node} asked for votes, and won term ${formatNumber(epoch)} with ${count >= needed ? `${count} of ${of}` : 'a quorum'}.`,
   'won-with-no-op': ({ node, epoch }) =>
     `${node} won term ${formatNumber(epoch)}, and appended a no-op: an empty entry that commits the earlier ones.`,
   'lost-quorum': ({ node }) => `${node} lost contact with a quorum and stepped down (CheckQuorum).`,

@@ -32,8 +32,8 @@ export const logSentences: typeof english.value = {
   'gave-way': ({ node, epoch, otherEpoch }, { terms }) =>
     `${terms.epochLabel(epoch)}의 리더였던 ${topic(node)} ${subject(terms.epochLabel(otherEpoch))} 시작된 것을 알고 물러난 뒤, 로그를 따라잡았습니다.`,
   'catching-up': ({ nodes }) => `${topic(nodes)} 아직 다른 노드를 따라잡지 못했습니다.`,
-  'caught-up': ({ nodes, other }) =>
-    `${subject(nodes)} ${other}의 로그를 따라잡았습니다. 사라진 명령은 없습니다.`,
+  'caught-up': ({ nodes, other }) => `${subject(nodes)} ${other}의 로그를 따라잡았습니다.`,
+  'nothing-lost': '사라진 명령은 없습니다.',
   repairing: ({ node, nodes }) =>
     `${subject(node)} ${summarizeNames(nodes)}의 로그를 자기 로그에 맞추고 있습니다.`,
   repaired: ({ nodes }) => `${topic(nodes)} 리더에게 없는 엔트리를 버렸습니다.`,
@@ -55,6 +55,8 @@ export const logSentences: typeof english.value = {
     `${{ user: isOwn ? '내 명령 ' : `${node}의 `, lab: '실습 스크립트의 ', situation: '' }[origin]}${subject(`“${value}”`)} ${terms.committed}되었습니다.`,
   permanent: (claim) =>
     `${holders(claim)} 저장했습니다. 정족수(${claim.needed}개)를 채워 이제 사라지지 않습니다.`,
+  stored: (claim) => `${holders(claim)} 저장했습니다. 정족수는 ${claim.needed}개입니다.`,
+  'voted-once-for': ({ needed, of }) => `정족수(${of}개 중 ${needed}개)가 한 번만 찬성했습니다.`,
   'voted-twice-for': ({ needed, of }) =>
     `정족수(${of}개 중 ${needed}개)가 PREPARE로 한 번, COMMIT으로 또 한 번 찬성했습니다.`,
   'chosen-for-slot': '2단계에서 정족수가 수락했으므로 이 슬롯에 다른 값은 선택(chosen)될 수 없습니다.',

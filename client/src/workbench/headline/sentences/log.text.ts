@@ -29,7 +29,8 @@ export const logSentences = defineText<Sentences<LogClaims>>('logSentences', {
   'catching-up': ({ nodes }) =>
     `${summarizeNames(nodes)} ${pluralize(nodes.length, 'has', 'have')} yet to catch up with the others.`,
   'caught-up': ({ nodes, other }) =>
-    `${summarizeNames(nodes)} ${pluralize(nodes.length, 'follows', 'follow')} ${other} and ${pluralize(nodes.length, 'has', 'have')} caught up. No command is lost.`,
+    `${summarizeNames(nodes)} ${pluralize(nodes.length, 'follows', 'follow')} ${other} and ${pluralize(nodes.length, 'has', 'have')} caught up.`,
+  'nothing-lost': 'No command is lost.',
   repairing: ({ node, nodes }) =>
     `${node} is repairing the ${pluralize(nodes.length, 'log')} of ${summarizeNames(nodes)}.`,
   repaired: ({ nodes }) => `${summarizeNames(nodes)} dropped entries that the leader lacks.`,
@@ -51,6 +52,8 @@ export const logSentences = defineText<Sentences<LogClaims>>('logSentences', {
   committed: ({ node, value, origin }, { isOwn, terms }) =>
     `${{ user: isOwn ? 'Your ' : `${node}’s `, lab: 'The lab’s ', situation: '' }[origin]}“${value}” is ${terms.committed}.`,
   permanent: (claim) => `${isInLogs(claim)}. A quorum of ${claim.needed} makes it permanent.`,
+  stored: (claim) => `${isInLogs(claim)}. The quorum is ${claim.needed}.`,
+  'voted-once-for': ({ needed, of }) => `A quorum (${needed} of ${of}) voted for it only once.`,
   'voted-twice-for': ({ needed, of }) =>
     `A quorum (${needed} of ${of}) voted for it twice, with PREPARE and then COMMIT.`,
   'chosen-for-slot': 'A quorum accepted it in phase 2, so no other value can be chosen for its slot.',

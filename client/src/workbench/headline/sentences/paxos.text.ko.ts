@@ -5,7 +5,7 @@ import type { paxosSentences as english } from './paxos.text.js';
 export const paxosSentences: typeof english.value = {
   'nothing-chosen': '아직 선택된 값이 없습니다.',
   'any-may-propose':
-    '어느 노드든 값을 제안할 수 있습니다. 하나만 선택(chosen)되고, 그 뒤로는 바뀌지 않습니다.',
+    '어느 노드든 값을 제안할 수 있습니다. 하나만 선택(chosen)되어야 하고, 그 뒤로는 바뀌면 안 됩니다.',
   'silent-proposer': '침묵하는 노드는 자신의 제안조차 보내지 않습니다.',
   'no-proposer': '지금은 제안자가 없습니다. 다음 제안자는 1단계에서 이미 수락된 값이 있는지부터 확인합니다.',
   prepares: ({ node }) => `1단계: ${subject(node)} Prepare를 보냅니다.`,
@@ -25,6 +25,7 @@ export const paxosSentences: typeof english.value = {
   accepted: ({ value }) => `${object(`“${value}”`)} 수락한 노드가 있습니다.`,
   chosen: ({ node, value, origin }) =>
     `${{ user: `${node}의 `, lab: '실습 스크립트의 ', situation: '' }[origin]}${subject(`“${value}”`)} 선택되었습니다.`,
+  'quorum-accepted': '2단계에서 정족수가 수락했습니다.',
   'majority-accepted': ({ count, of }) =>
     `${count === of ? `수락자 ${of}개가 모두` : `과반수(${of}개 중 ${count}개)가`} 수락했습니다. 다음 제안자도 1단계에서 이 값을 알게 되어 그대로 제안합니다.`,
   outbid: ({ node, epoch, other, otherEpoch }) =>

@@ -5,7 +5,7 @@ import type { Sentences } from './sentences.js';
 
 export const paxosSentences = defineText<Sentences<PaxosClaims>>('paxosSentences', {
   'nothing-chosen': 'No value is chosen yet.',
-  'any-may-propose': 'Any node may propose a value. Only one is chosen, and it never changes.',
+  'any-may-propose': 'Any node may propose a value. Paxos must choose only one, and never change it.',
   'silent-proposer': 'A silent node sends nothing, not even its own proposal.',
   'no-proposer': 'No proposer is active. The next one asks a quorum what it has accepted.',
   prepares: ({ node }) => `Phase 1: ${node} sends Prepare.`,
@@ -24,6 +24,7 @@ export const paxosSentences = defineText<Sentences<PaxosClaims>>('paxosSentences
   accepted: ({ value }) => `“${value}” has been accepted.`,
   chosen: ({ node, value, origin }) =>
     `${{ user: `${node}’s `, lab: 'The lab’s ', situation: '' }[origin]}“${value}” is chosen.`,
+  'quorum-accepted': 'A quorum accepted it in phase 2.',
   'majority-accepted': ({ count, of }) =>
     `${count} of ${of} accepted it: a majority. Later proposers ask a majority first, so they must adopt it.`,
   outbid: ({ node, epoch, other, otherEpoch }) =>
