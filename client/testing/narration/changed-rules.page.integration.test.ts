@@ -125,7 +125,6 @@ test.each([2, 4])(
       cluster.advance(8_000);
       said.push(await check());
     }
-    console.log(said);
     expect(said[1]).toMatch(/is committed\. The attack starts once 2 nodes collude/);
     expect(said[3]).toMatch(
       quorumSize === 2 ? /^Agreement violated/ : /Every decision needs a quorum: 4 of 4/,

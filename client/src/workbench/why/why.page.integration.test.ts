@@ -219,7 +219,7 @@ test('a lie in So far says how a replica rejected the votes that it caused', asy
   await pass(1_000);
   for (const value of ['tea', 'soup']) student.stores.commands.sendMessage(value);
   await pass(4_000);
-  expect(readOutcome(student.stores, /lied/).split('§')[0]).toMatch(/“tea”|“soup”/);
+  expect(readOutcome(student.stores, /conflicting proposals/).split('§')[0]).toMatch(/“tea”|“soup”/);
   expect(readOutcome(student.stores, /“tea” is committed/).split('§')[0]).toContain('committed “tea”');
 });
 
@@ -259,7 +259,7 @@ test('a lie is named in Events, and in the Why? of its messages', async () => {
   for (const value of ['soup', 'tea'])
     expect(readEvents(stores)).toContain(`accepted the PRE-PREPARE of “${value}” for sequence number 2.`);
   expect(readEvents(stores)).toContain('a quorum of 3 agrees on “tea”.');
-  expect(readOutcome(stores, /lied/)).toContain('one sequence number to two requests');
+  expect(readOutcome(stores, /conflicting proposals/)).toContain('one sequence number to two requests');
   const proposal = readMessage(
     stores,
     stores.viewStore.panels.value.completed.findLast(
