@@ -12,13 +12,16 @@ export type Standing = 'phase' | 'client' | 'extra';
 export type TimedArrow = Arrow & {
   readonly sentMs: number;
   readonly endMs: number;
+  /** The same moments on the tab's clock, which goes on during a pause. */
+  readonly sentLocalMs?: number | undefined;
+  readonly endLocalMs?: number | undefined;
   /** The name of its kind, such as "PREPARE". */
   readonly heading: string;
   /** Undefined if the protocol has no phases, as a broadcast has not. */
   readonly standing?: Standing | undefined;
 };
 
-export type TimedEvent = LocalEvent & { readonly atMs: number };
+export type TimedEvent = LocalEvent & { readonly atMs: number; readonly localMs?: number | undefined };
 
 /** A message with the index of the column at whose end it arrives. That is a later one if others have overtaken it. */
 export type PlacedArrow = TimedArrow & { readonly lastColumn: number };
@@ -41,16 +44,57 @@ export type Column = {
 const minIdleMs = 2 * slowMotionTransitMs;
 /** Times that differ by less count as simultaneous, in cluster ms. It covers the jitter of a local network. */
 const jitterMs = slowMotionTransitMs / 5;
+/** What happens within this many ms of the tab's clock during a pause is one step, such as a delivery and its reply. */
+const pausedStepMs = 20;
+
+/**
+ * Cluster time stands still while a paused run is stepped through. This moves each such step one message delay after
+ * the one before it, as if the cluster had been running.
+ */
+function spreadPausedSteps(
+  arrows: readonly TimedArrow[],
+  events: readonly TimedEvent[],
+): { readonly arrows: readonly TimedArrow[]; readonly events: readonly TimedEvent[] } {
+  const moments = [
+    ...arrows.map(({ sentMs, sentLocalMs }) => ({ atMs: sentMs, localMs: sentLocalMs })),
+    ...arrows.map(({ endMs, endLocalMs }) => ({ atMs: endMs, localMs: endLocalMs })),
+    ...events,
+  ]
+    .flatMap(({ atMs, localMs }) => (localMs === undefined ? [] : { atMs, localMs }))
+    .sort((a, b) => a.atMs - b.atMs || a.localMs - b.localMs);
+  const steps: typeof moments = [];
+  let [start] = moments;
+  for (const moment of moments) {
+    if (moment.atMs === start?.atMs) {
+      if (moment.localMs - start.localMs <= pausedStepMs) continue;
+      steps.push(moment);
+    }
+    start = moment;
+  }
+  const spread = (atMs: number, localMs = Number.POSITIVE_INFINITY): number =>
+    atMs +
+    slowMotionTransitMs *
+      steps.filter((step) => step.atMs < atMs || (step.atMs === atMs && step.localMs <= localMs)).length;
+  return {
+    arrows: arrows.map((arrow) => ({
+      ...arrow,
+      sentMs: spread(arrow.sentMs, arrow.sentLocalMs),
+      endMs: spread(arrow.endMs, arrow.endLocalMs),
+    })),
+    events: events.map((event) => ({ ...event, atMs: spread(event.atMs, event.localMs) })),
+  };
+}
 
 /**
  * Divides a run into columns, oldest first. As in the papers' figures, each kind of message has a column of its own, and
  * a reply is always to the right of its request.
  */
 export function arrangeColumns(
-  arrows: readonly TimedArrow[],
-  events: readonly TimedEvent[],
+  timedArrows: readonly TimedArrow[],
+  timedEvents: readonly TimedEvent[],
   byzantineNodes: readonly string[],
 ): readonly Column[] {
+  const { arrows, events } = spreadPausedSteps(timedArrows, timedEvents);
   const builder = new ColumnBuilder();
   // At one instant, a node receives, changes its state, and then sends.
   const steps = [
@@ -132,7 +176,7 @@ class ColumnBuilder {
     const column =
       this.#listColumnsFrom(latest + 1).find(
         ({ startMs, firstArrivalMs }) => firstArrivalMs > atMs && atMs - startMs < slowMotionTransitMs,
-      ) ?? this.#addColumn(`${at} ${atMs} ${event.text}`, atMs);
+      ) ?? this.#addColumn(`${at} ${event.localMs ?? atMs} ${event.text}`, atMs);
     column.events.push(event);
     this.#floors.set(at, column.index);
     this.#acted.set(at, column.index);

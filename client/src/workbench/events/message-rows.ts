@@ -87,6 +87,8 @@ export function listRecentArrows(view: Messages, scope: Scope, describer: Descri
       standing: isExtra ? 'extra' : findStanding(message.info.kind, isRequest, describer),
       content,
       sentMs,
+      sentLocalMs: message.sentLocalMs,
+      endLocalMs: message.endLocalMs,
       endMs: Math.min(message.endMs ?? untilMs, untilMs),
     };
     if (arrow.isFaint) routine.set(message, true);
@@ -117,13 +119,14 @@ export function listLaneEvents(
   { nodes, untilMs }: Scope,
   { roles }: ProtocolText,
 ): readonly TimedEvent[] {
-  return eventLog.flatMap(({ node: at, atMs, code, data }): readonly TimedEvent[] => {
+  return eventLog.flatMap(({ node: at, atMs, localMs, code, data }): readonly TimedEvent[] => {
     if (atMs > untilMs || !nodes.includes(at)) return [];
-    if (code === 'crashed') return [{ at, atMs, text: figureText.value.crashed, tone: 'fault' }];
-    if (code === 'restarted') return [{ at, atMs, text: messagesText.value.restarted }];
-    if (code === 'disk-lost') return [{ at, atMs, text: messagesText.value.diskLost, tone: 'fault' }];
+    const place = { at, atMs, localMs };
+    if (code === 'crashed') return [{ ...place, text: figureText.value.crashed, tone: 'fault' }];
+    if (code === 'restarted') return [{ ...place, text: messagesText.value.restarted }];
+    if (code === 'disk-lost') return [{ ...place, text: messagesText.value.diskLost, tone: 'fault' }];
     const [kind, role = ''] = code.split(':');
     if (kind !== 'role' || (data['leader'] ?? at) !== at) return [];
-    return [{ at, atMs, text: getOwn(roles, role) ?? role }];
+    return [{ ...place, text: getOwn(roles, role) ?? role }];
   });
 }

@@ -37,6 +37,9 @@ export class InFlightMessageTracker {
   /** The ids of the messages that were recently delivered or lost, computed on first use. */
   #ended: Set<MessageId> | null = null;
 
+  /** The time on this tab's clock of the event that is being applied. */
+  localMs: number | undefined;
+
   constructor(state: ViewState) {
     this.#flights = new Map(state.flights);
     this.#held = new Map(state.held);
@@ -65,12 +68,15 @@ export class InFlightMessageTracker {
       [this.#before, this.#completed] = [this.#before.map(explain), this.#completed.map(explain)];
       return;
     }
-    const known = this.#flights.get(id);
+    const [known, sentLocalMs] = [this.#flights.get(id), this.localMs];
     if (known !== undefined) {
-      this.#flights.set(id, explain({ ...known, info, sentMs: Math.min(atMs, known.sentMs) }));
+      this.#flights.set(id, explain({ ...known, info, sentMs: Math.min(atMs, known.sentMs), sentLocalMs }));
       return;
     }
-    this.#flights.set(id, explain({ id, from, to, instance, info, sentMs: atMs, ...open, seenMs: nowMs }));
+    this.#flights.set(
+      id,
+      explain({ id, from, to, instance, info, sentMs: atMs, sentLocalMs, ...open, seenMs: nowMs }),
+    );
   }
 
   arrived(event: Of<'arrived'> | Of<'delivered'>, atMs: number, dueMs: number, nowMs: number): void {
@@ -82,6 +88,7 @@ export class InFlightMessageTracker {
       to,
       info,
       sentMs: atMs,
+      sentLocalMs: this.localMs,
       reason: null,
       appliedFaults: [],
       seenMs: nowMs,
@@ -119,6 +126,7 @@ export class InFlightMessageTracker {
       end,
       reason,
       endMs: Math.max(atMs, flight.sentMs),
+      endLocalMs: this.localMs,
       ...(reasons && { reasons }),
     });
   }

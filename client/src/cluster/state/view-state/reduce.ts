@@ -113,6 +113,7 @@ class ViewStateDraft {
     countTraceEvent(this.#tallies, event);
     const localMs = eventToLocalTime(this.#state.clock, event.node, event.wallMs);
     this.#takeSpeed(event, localMs);
+    this.#flights.localMs = localMs;
     const atMs = localToClusterTime(this.#state.clock, localMs);
     this.#tracedUntilMs.set(event.node, Math.max(atMs, this.#tracedUntilMs.get(event.node) ?? atMs));
     // An inbox belongs to one incarnation, whose crash this page may not have seen.
@@ -138,13 +139,14 @@ class ViewStateDraft {
     if (narration.nodeTable !== before.nodeTable) this.#followTable(event.node, atMs);
     if (isMessage) return;
     const logItem = wasDown ? null : toEventLogItem(this.#rules, event, atMs);
-    if (logItem !== null) this.#state = addEventLogItem(this.#rules, this.#state, logItem);
+    if (logItem !== null) this.#state = addEventLogItem(this.#rules, this.#state, { ...logItem, localMs });
     for (const item of retries) this.#state = addEventLogItem(this.#rules, this.#state, item);
   }
 
   /** Applies the room's list of the nodes that are down. A node that is no longer in it is responding again. */
   takeDown(down: readonly NodeId[]): void {
     const when = { atMs: localToClusterTime(this.#state.clock, this.#nowMs), seenMs: this.#nowMs };
+    this.#flights.localMs = this.#nowMs;
     for (const node of new Set([...down, ...this.#state.down])) {
       const contact = down.includes(node) ? 'crashed' : 'responding';
       const narration = applyNodeInput(
@@ -156,7 +158,7 @@ class ViewStateDraft {
       const wasRunning = this.#node(node)?.nodeState === 'running';
       this.#state = { ...this.#state, narration };
       this.#followTable(node, when.atMs);
-      const logItem = { atMs: when.atMs, node, epoch: 0, code: 'crashed', data: {} };
+      const logItem = { atMs: when.atMs, localMs: this.#nowMs, node, epoch: 0, code: 'crashed', data: {} };
       if (wasRunning && contact === 'crashed')
         this.#state = addEventLogItem(this.#rules, this.#state, logItem);
     }

@@ -76,6 +76,9 @@ export type TrackedMessage = {
   readonly info: MessageDisplayInfo;
   readonly sentMs: number;
   readonly endMs: number | null;
+  /** When it was sent and when it ended, on this tab's clock. Unlike cluster time, that advances during a pause. */
+  readonly sentLocalMs?: number | undefined;
+  readonly endLocalMs?: number | undefined;
   readonly end: 'in-transit' | 'waiting' | 'delivered' | 'lost';
   readonly reason: MessageLossReason | null;
   readonly appliedFaults: readonly MessageFaultKind[];
@@ -103,6 +106,8 @@ export type EventLogItem = {
   readonly key: number;
   /** The cluster time of the event's first occurrence. */
   readonly atMs: number;
+  /** The same moment on this tab's clock, which orders the events of one pause. */
+  readonly localMs?: number;
   readonly lastMs: number;
   readonly node: NodeId;
   readonly code: string;
