@@ -5,12 +5,12 @@ import { expect, test, vi } from 'vitest';
 import { openPlayground, usePlaygroundBrowser } from '../../../testing/live/playground-page.js';
 import { RecordedCluster } from '../../cluster/recorded-cluster.js';
 import { parseRecording, serialiseRecording } from '../../cluster/recordings/json-lines.js';
-import { performAction } from '../../workbench/actions/action.js';
+import { isActionAvailable, performAction } from '../../workbench/actions/action.js';
 import { switchProtocol } from '../../workbench/frame/ProtocolMenu.js';
 import { getClusterMembers } from '../../workbench/members.js';
 import { buildRecording } from '../../workbench/recordings/build-recording.js';
 import { getVoterChoice } from '../../workbench/setup/run-choices.js';
-import { returnToSituation, timeOut } from '../../workbench/situation/actions.js';
+import { returnToSituation, timeOut, timeOutFromMenu } from '../../workbench/situation/actions.js';
 import { writeDisplayedRun } from '../../workbench/situation/CopyDialog.js';
 import { drafts } from '../../workbench/situation/drafts.js';
 import { isAtStart, resumeForValue } from '../../workbench/situation/first-move.js';
@@ -163,3 +163,25 @@ test('a recording has its situation, in a format that version 2.2 refuses', asyn
 test('seven nodes are seven voters', async () => {
   expect(getVoterChoice((await openPlayground(7)).now().stores).voters).toHaveLength(7);
 });
+
+test.each(['raft', 'multi-paxos'])(
+  'without a situation, only Raft’s followers offer a timeout: %s',
+  async (protocol) => {
+    const { now, pass } = await openPlayground(3);
+    const { cluster, stores } = now();
+    await cluster.control.speed.set(1 / 10);
+    await cluster.control.start({ protocol });
+    await pass(10_000);
+    const offered = getClusterMembers(stores).filter((each) =>
+      isActionAvailable(timeOutFromMenu(each), stores),
+    );
+    expect(offered.map(({ look }) => look)).toEqual(protocol === 'raft' ? ['running', 'running'] : []);
+    for (const member of offered.slice(0, 1)) {
+      // The action bar gets no further button.
+      expect(isActionAvailable(timeOut(member), stores)).toBe(false);
+      performAction(timeOutFromMenu(member), stores);
+      await pass(3_000);
+      expect(getClusterMembers(stores).find(({ look }) => look === 'leader')?.id).toBe(member.id);
+    }
+  },
+);

@@ -17,7 +17,7 @@ import {
   submitCommandVia,
   submitValueVia,
 } from '../inspector/actions.js';
-import { timeOut } from '../situation/actions.js';
+import { timeOutFromMenu } from '../situation/actions.js';
 import { getFirstMove, resumeForValue } from '../situation/first-move.js';
 import { situationText } from '../situation/situation.text.js';
 import { useStores } from '../stores/index.js';
@@ -44,7 +44,7 @@ export function NodeMenuItems({ member }: Props) {
   const proposesFirst = getFirstMove(stores) === 'proposal';
   return (
     <>
-      {isUp && <ActionButton action={timeOut(member)} />}
+      {isUp && <ActionButton action={timeOutFromMenu(member)} />}
       {isUp && canSubmit && proposesFirst && (
         <SubmitMenu member={member} title={situationText.value.proposeVia(member.name)} />
       )}

@@ -1,7 +1,7 @@
 import type { Situation } from '@quorate/runtime/situation';
 import { canControl, isRunActive, requireControl } from '../../cluster/cluster.js';
 import { isNodeShownAsRunning, type Member } from '../../cluster/state/membership/member.js';
-import { type Action, controlRun } from '../actions/action.js';
+import { type Action, controlRun, isActionAvailable } from '../actions/action.js';
 import { actionText } from '../actions/action.text.js';
 import { togglePause } from '../actions/page-actions.js';
 import { chooseProtocol, chooseVoters } from '../setup/run-choices.js';
@@ -100,5 +100,20 @@ export function timeOut({ id, name, isSelf, look }: Member): Action {
       }
       await control.resume(run);
     }),
+  };
+}
+
+/** A node's menu offers its timeout in any run of Raft, because an experiment often depends on who the candidate is. */
+export function timeOutFromMenu(member: Member): Action {
+  const action = timeOut(member);
+  return {
+    ...action,
+    isAvailable: (stores) =>
+      isActionAvailable(action, stores) ||
+      (canControl(stores.cluster) &&
+        stores.cluster.status.value.protocol === 'raft' &&
+        member.node?.timers[electionTimer] !== undefined &&
+        member.look !== 'leader' &&
+        member.look !== 'stale-leader'),
   };
 }
