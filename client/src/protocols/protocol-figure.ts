@@ -1,5 +1,5 @@
 import type { NodeId, Observation } from '@quorate/protocols/core';
-import type { ActiveFault } from '../api/types.js';
+import type { ActiveFault, ClusterStatus } from '../api/types.js';
 import type { QuorumConfig } from '../cluster/state/membership/voters.js';
 import type { NodeView, TrackedMessage, ViewState } from '../cluster/state/view-state/state.js';
 import type { Panel } from '../figure/figure.js';
@@ -40,6 +40,8 @@ export type DrawnRun = {
   readonly clusterMs: number;
   readonly faults: readonly ActiveFault[];
   readonly quorum: QuorumConfig;
+  /** A lesson's figure has none. */
+  readonly status?: Pick<ClusterStatus, 'options'>;
   readonly nameOf: (node: NodeId) => string;
 };
 

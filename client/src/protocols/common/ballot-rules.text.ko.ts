@@ -26,7 +26,8 @@ export const ballotRules: typeof ballotRulesText.value = {
       name: '약속 저장',
       statement:
         '수락자는 약속을 디스크에 저장한 뒤에 Promise나 Accepted를 보내고, 재시작한 뒤에도 그 약속을 지킵니다.',
-      prevents: '이 규칙이 없으면 재시작한 수락자가 더 작은 번호를 수락해 두 값이 선택될 수 있습니다.',
+      prevents:
+        '이 규칙이 없으면 약속한 뒤 수락하기 전에 재시작한 수락자가 더 작은 번호를 수락해 두 값이 선택될 수 있습니다.',
     },
     'save-accepted': {
       name: '수락한 값 저장',

@@ -27,7 +27,8 @@ export const ballotRulesText = defineText<LogRulesText<typeof ballotRules>>('bal
       name: 'Save promises',
       statement:
         'An acceptor saves its promise on disk before it sends Promise or Accepted, and still keeps that promise after a restart.',
-      prevents: 'After a restart, it could otherwise accept a lower ballot, and two values could be chosen.',
+      prevents:
+        'If it restarts after promising a ballot and before accepting it, it could otherwise accept a lower one, and two values could be chosen.',
     },
     'save-accepted': {
       name: 'Save what is accepted',

@@ -45,6 +45,8 @@ export const figureLabels: typeof labelsText.value = {
   voteDenied: '반대',
   votes: '투표',
   voteFor: (name) => `${name}에게 투표`,
+  votedFor: (name) => `${name}에게 투표`,
+  noVote: '투표 없음',
   stored: (index) => `#${index} 저장 완료`,
   commit: (index) => `하트비트, #${index} 커밋`,
   chosen: (slot) => `하트비트, #${slot} 선택됨`,

@@ -47,6 +47,8 @@ export const labelsText = defineText('figureLabels', {
   voteDenied: 'vote denied',
   votes: 'votes',
   voteFor: (name: string) => `vote for ${name}`,
+  votedFor: (name: string) => `voted for ${name}`,
+  noVote: 'no vote',
   stored: (index: number) => `stored #${index}`,
   commit: (index: number) => `heartbeat, commit #${index}`,
   chosen: (slot: number) => `heartbeat, #${slot} chosen`,

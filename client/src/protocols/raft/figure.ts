@@ -1,4 +1,5 @@
-import { countTowardsQuorum } from '../../figure/parts/details.js';
+import { readRuleChanges } from '@quorate/protocols/core';
+import { countTowardsQuorum, type Detail } from '../../figure/parts/details.js';
 import {
   describeBackground,
   describeHeartbeat,
@@ -15,7 +16,19 @@ import {
   getEntryLog,
 } from '../common/log/figure.js';
 import { labelsText } from '../common/text.js';
-import type { ProtocolFigure } from '../protocol-figure.js';
+import type { DrawnRun, ProtocolFigure, ReportedNode } from '../protocol-figure.js';
+
+/** Shows a follower's vote if a restart would erase it. Nothing else on its card would change. */
+function describeUnsavedVote({ observation }: ReportedNode, run: DrawnRun): Detail | undefined {
+  if (observation.role !== 'follower' || observation.epoch === 0) return undefined;
+  if (!readRuleChanges(run.status?.options).disabledRules.includes('save-vote')) return undefined;
+  const [text, votedFor] = [labelsText.value, observation.detail['votedFor']];
+  // A small card has only this line, so it repeats the term.
+  const term = `t${observation.epoch}`;
+  if (typeof votedFor !== 'string') return { text: `${term}: ${text.noVote}`, shortForms: [`${term} → –`] };
+  const name = run.nameOf(votedFor);
+  return { text: `${term}: ${text.votedFor(name)}`, shortForms: [`${term} → ${name}`] };
+}
 
 export const raftFigure: ProtocolFigure = {
   describeNode(node, run) {
@@ -27,7 +40,7 @@ export const raftFigure: ProtocolFigure = {
       ...findLatestEntry(node, run),
       status: votes
         ? countTowardsQuorum('votes', supporters.length, run.quorum.needed)
-        : countCopies(node, run, 'copies'),
+        : (countCopies(node, run, 'copies') ?? describeUnsavedVote(node, run)),
       timer: role === 'leader' ? undefined : 'election',
     };
   },

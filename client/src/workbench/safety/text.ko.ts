@@ -95,7 +95,7 @@ export const safety: typeof safetyText.value = {
     votes: (me, one, other, epoch) =>
       `${appendKoreanParticle(me, '이/가')} ${epoch}에서 ${appendKoreanParticle(one, '과/와')} ${appendKoreanParticle(other, '을/를')} 모두 지지했습니다.`,
     stale: (me, client, read, other, decided) =>
-      `오래된 읽기: ${appendKoreanParticle(me, '이/가')} ${client === me ? '자기 클라이언트' : client}에게 ${read}번 엔트리까지만 반영해 응답했지만, ${other}에게는 이미 ${decided}번 엔트리가 있었습니다.`,
+      `${appendKoreanParticle(me, '이/가')} ${client === me ? '' : `${client}의 `}읽기에 ${read}번 엔트리까지만 반영해 응답했지만, ${other}에게는 이미 ${decided}번 엔트리가 있었습니다.`,
     chosen: (one, other) =>
       `${appendKoreanParticle(one.join(', '), '이/가')} 학습한 값이 ${other.join(', ')}의 값과 다릅니다.`,
     accepted: (ballot, one, other) =>

@@ -125,7 +125,7 @@ export const safetyText = defineText('safety', {
     votes: (me: string, one: string, other: string, epoch: string) =>
       `${me} supported both ${one} and ${other} in ${epoch}.`,
     stale: (me: string, client: string, read: string, other: string, chosen: string) =>
-      `Stale read: ${me} answered ${client === me ? 'its own client' : client} at entry ${read}, but ${other} already had entry ${chosen}.`,
+      `${me} answered ${client === me ? 'a' : `${client}’s`} read as of entry ${read}, but ${other} already had entry ${chosen}.`,
     chosen: (one: readonly string[], other: readonly string[]) =>
       `${joinNames(one)} learned a different chosen value than ${joinNames(other)}.`,
     accepted: (ballot: string, one: readonly string[], other: readonly string[]) =>

@@ -3,6 +3,9 @@ import { findManifest, listProtocolNames } from '@quorate/protocols/manifest';
 import { expect, test, vi } from 'vitest';
 import { openPlayground, usePlaygroundBrowser } from '../../../../testing/live/playground-page.js';
 import type { SimulatedCluster } from '../../../cluster/simulated/simulated-cluster.js';
+import { getDiagramContent } from '../../../workbench/events/diagram-content.js';
+import { chooseHeadline } from '../../../workbench/headline/choose-headline.js';
+import { getPicture } from '../../../workbench/picture/use-picture.js';
 import { describeCard } from './CounterexampleCard.js';
 import { CounterexamplePlayer } from './player.js';
 import { counterexamples, findCounterexample } from './registry.js';
@@ -125,6 +128,46 @@ test.each(['between two steps', 'during a step'])('the script stops if the user 
   expect(describeCard(page.player).sentence).toBe(counterexamplesText.value.takenOver);
   for (let step = 0; step <= page.stepCount; step++) await page.press();
   expect(listViolated(page.getCluster())).toContain('election-safety');
+});
+
+test('the cards show a vote, its loss, and then two leaders of which neither is stale', async () => {
+  const { press, pass, now } = await open('raft', 'save-vote');
+  const playStep = async () => {
+    await press();
+    await pass(500);
+    return getPicture(now().stores).actors;
+  };
+  for (const vote of ['t1: voted for S1', 't1: no vote'])
+    expect((await playStep())[1]?.status?.text).toBe(vote);
+  expect((await playStep()).map(({ role, status }) => status?.text ?? role?.text)).toEqual([
+    'leader, term 1',
+    't1: voted for S3',
+    'leader, term 1',
+  ]);
+});
+
+test('the sequence diagram keeps the order of steps that were all taken during one pause', async () => {
+  const { press, pass, now, stepCount } = await open('raft', 'save-vote');
+  for (let step = 0; step < stepCount; step++) await press();
+  await pass(500);
+  const { stores } = now();
+  const steps = getDiagramContent(stores, getPicture(stores))
+    .arrange()
+    .flatMap(({ events, arrows }) => [
+      ...events.map(({ at, text }) => `${stores.roster.nameOf(at)} ${text}`),
+      ...arrows.slice(0, 1).map(({ heading }) => heading),
+    ]);
+  expect(steps).toEqual([
+    ...['S1 candidate', 'RequestVote', 'vote granted', 'S1 leader', 'S2 crashed', 'S2 restarted'],
+    ...['S3 candidate', 'RequestVote', 'vote granted', 'S3 leader'],
+  ]);
+});
+
+test('the headline of a stale read says which state answered it', async () => {
+  const { press, pass, now, stepCount } = await open('raft', 'confirm-reads');
+  for (let step = 0; step < stepCount; step++) await press();
+  await pass(2_500);
+  expect(chooseHeadline(now().stores)?.why).toMatch(/S1\S* answered a read as of entry 1, but/);
 });
 
 test('a link to an unknown counterexample starts nothing', async () => {

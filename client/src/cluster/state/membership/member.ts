@@ -58,7 +58,11 @@ export function getNodeAppearance(table: NodeTable, id: NodeId, isCut: boolean):
   if (known === undefined || known.kind === 'unknown')
     return isCut && !known?.observation ? 'cut' : 'unknown';
   if (known.kind !== 'up') return known.kind;
-  if (isLeader(id, known.observation)) return id === findLeader(table) ? 'leader' : 'stale-leader';
+  if (isLeader(id, known.observation)) {
+    // Without a rule, one epoch can have two leaders, and neither is staler than the other.
+    const latest = table.get(findLeader(table) ?? '')?.observation?.epoch;
+    return known.observation.epoch === latest ? 'leader' : 'stale-leader';
+  }
   if (isCut) return 'cut';
   return known.observation.votes === undefined ? 'running' : 'candidate';
 }
