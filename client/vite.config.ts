@@ -17,7 +17,7 @@ const noDebug = path.join(import.meta.dirname, 'src/net/browser/no-debug.ts');
  * even if joining does not use it, provided that an index re-exports it, so the lookahead lists such modules.
  */
 const commonModules =
-  /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/\w+\/src\/(?:core|encoding|util|wire)\/(?!util\/random|messages|preview|suspicion|observation-helpers)|\/manifest\.ts$|client\/src\/(?:api\/(?:error|limits)|net\/framing\/send-queue|node\/keys\/keys|node\/disk\/(?:database|opfs-folder))\.ts$|\/(?:commands\/bounds|store\/command-text|node\/(?:limits|options)|breakpoint|trace\/(?:kinds|events|limits)|evidence\/signed|statement|link-requests|group-disk|message-steps|situation\/situation|faults\/(?:faults|strategies|byzantine|manual-play|table)|reply)\.ts$/;
+  /vite\/preload-helper|node_modules\/(?:valibot|@msgpack|@noble|@scure|fflate|idb)\/|shared\/\w+\/src\/(?:core|encoding|util|wire)\/(?!util\/random|messages|preview|suspicion|observation-helpers)|\/manifest\.ts$|client\/src\/(?:api\/(?:error|limits)|net\/framing\/send-queue|node\/keys\/keys|node\/disk\/(?:database|opfs-folder))\.ts$|\/(?:commands\/bounds|store\/command-text|node\/(?:limits|options)|breakpoint|trace\/(?:kinds|events|limits)|evidence\/signed|statement|link-requests|group-disk|message-steps|situation\/situation|faults\/(?:faults|strategies|byzantine|manual-play)|reply)\.ts$/;
 
 /** Modules that connect to the signaling server. They must not import the other chunks. */
 const headStartModules =

@@ -1,18 +1,7 @@
-import {
-  CounterSchema,
-  countQuorumMembers,
-  judgeQuorums,
-  majority,
-  type NodeId,
-  quorumOptions,
-  readRuleChanges,
-  safetyRules,
-} from '@quorate/protocols/core';
+import { judgeQuorums, majority, type NodeId, readRuleChanges } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import { affectsLink, type FaultWithId } from '@quorate/runtime/faults';
-import * as v from 'valibot';
 import { isNodeUp } from './availability.js';
-import type { ChangedRules } from './cluster.js';
 import type { ActiveFault, ClusterStatus, NodeInfo } from './types.js';
 
 /**
@@ -76,32 +65,6 @@ export function getQuorumSize(protocol: string | null, voterCount: number, optio
   const manifest = findManifest(protocol ?? '');
   if (manifest === null) return majority(voterCount);
   return judgeQuorums(manifest, voterCount, readRuleChanges(options).quorumSizes).needed;
-}
-
-/** See `GroupRunReport.lostDisks`. */
-export const LostDisksSchema = v.object({
-  protocol: v.pipe(v.string(), v.maxLength(32)),
-  nodes: CounterSchema,
-  count: CounterSchema,
-});
-
-export const ChangedRulesSchema: v.GenericSchema<ChangedRules> = v.object({
-  protocol: v.pipe(v.string(), v.maxLength(80)),
-  nodes: CounterSchema,
-  disabledRules: v.pipe(v.array(v.picklist(safetyRules)), v.maxLength(safetyRules.length), v.readonly()),
-  quorumSizes: v.record(v.picklist(quorumOptions), CounterSchema),
-});
-
-/** Returns a run's changed rules, or undefined if it has the standard ones. */
-export function findChangedRules(
-  protocol: string,
-  options: unknown,
-  voters: number,
-): ChangedRules | undefined {
-  const [manifest, changes] = [findManifest(protocol), readRuleChanges(options)];
-  const count = changes.disabledRules.length + Object.keys(changes.quorumSizes).length;
-  if (manifest === null || count === 0) return undefined;
-  return { protocol, nodes: countQuorumMembers(manifest, voters, options), ...changes };
 }
 
 /** Returns whether the present nodes are a quorum under a protocol. During a membership change, both sets need one. */

@@ -1,7 +1,8 @@
 import { computed } from '@preact/signals';
 import type { SafetyRule } from '@quorate/protocols/core';
+import { findChangedRules } from '../api/changed-rules.js';
 import type { ChangedRules } from '../api/cluster.js';
-import { findChangedRules, findVoterSetWithoutMajority, getQuorumSize } from '../api/majorities.js';
+import { findVoterSetWithoutMajority, getQuorumSize } from '../api/majorities.js';
 import type { Cluster, RunIdentity } from '../cluster/cluster.js';
 import type { QuorumConfig } from '../cluster/state/membership/voters.js';
 import { combineText, type ProtocolText } from '../protocols/protocol-text.js';

@@ -2,11 +2,12 @@ import { checkQuorumSizes, hasChangedQuorum, parsePublicOptions } from '@quorate
 import { getSituationOptions, situationLimits } from '@quorate/runtime/situation';
 import { signalingLimits } from '@quorate/runtime/wire';
 import { addToStudyGroup, completeSeating, moveToGroup } from '../../api/assign-seats.js';
+import { findChangedRules } from '../../api/changed-rules.js';
 import { getEdition } from '../../api/course-editions.js';
 import { QuorateError } from '../../api/error.js';
 import type { GroupSettings, SeatClaim } from '../../api/groups.js';
 import { findHandOverObstacle, handOverErrorMessages } from '../../api/hand-over.js';
-import { canFormQuorum, findChangedRules, findVoterSetWithoutMajority } from '../../api/majorities.js';
+import { canFormQuorum, findVoterSetWithoutMajority } from '../../api/majorities.js';
 import { findGroupOf, formsStudyGroup, listSeated } from '../../api/seating.js';
 import { checkSituation } from '../../api/situation.js';
 import type {

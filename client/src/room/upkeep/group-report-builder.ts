@@ -1,7 +1,8 @@
 import { hasPendingRequest, type Observation } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import type { Situation } from '@quorate/runtime/situation';
-import { findChangedRules, findConnectedComponents, getQuorumSize, isLinkCut } from '../../api/majorities.js';
+import { findChangedRules } from '../../api/changed-rules.js';
+import { findConnectedComponents, getQuorumSize, isLinkCut } from '../../api/majorities.js';
 import type { GroupReport, GroupRunReport } from '../../api/types.js';
 import {
   findCurrentState,

@@ -7,9 +7,9 @@ import {
 } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import { getSituationOptions, type Situation } from '@quorate/runtime/situation';
+import { findChangedRules } from '../../api/changed-rules.js';
 import type { ChangedRules } from '../../api/cluster.js';
 import type { GroupRunReport } from '../../api/groups.js';
-import { findChangedRules } from '../../api/majorities.js';
 import type { Json } from '../../api/types.js';
 import { getProtocolView } from '../../protocols/registry.js';
 import { getRule } from '../../protocols/rule-book.js';

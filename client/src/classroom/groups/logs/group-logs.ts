@@ -2,7 +2,7 @@ import { CounterSchema, maxVoters } from '@quorate/protocols/core';
 import { findManifest } from '@quorate/protocols/manifest';
 import type { Situation } from '@quorate/runtime/situation';
 import * as v from 'valibot';
-import { ChangedRulesSchema, LostDisksSchema } from '../../../api/majorities.js';
+import { ChangedRulesSchema, LostDisksSchema } from '../../../api/changed-rules.js';
 import { ReportedStateSchema, ReportedVoterSchema } from '../../../api/reported-nodes.js';
 import type { GroupReport } from '../../../api/types.js';
 import { getProtocolName, getProtocolView } from '../../../protocols/registry.js';
