@@ -43,6 +43,8 @@ export type DrawnRun = {
   /** A lesson's figure has none. */
   readonly status?: Pick<ClusterStatus, 'options'>;
   readonly nameOf: (node: NodeId) => string;
+  /** The sequence number for which a Byzantine node is played by hand. The cards leave out later ones. */
+  readonly contestedSequence?: number | undefined;
 };
 
 export type NodeDescription = {

@@ -19,7 +19,11 @@ import type { DrawnRun, MessageDescription, ProtocolFigure, ReportedNode } from 
 
 export const pbftFigure: ProtocolFigure = {
   describeNode(node, run) {
-    const latest = findLatestValue(pbftFigure.getLog(node, run));
+    const log = pbftFigure.getLog(node, run);
+    const latest = findLatestValue({
+      ...log,
+      length: Math.min(log.length, run.contestedSequence ?? log.length),
+    });
     // The primary runs this timer too, but it never starts a view change on its own.
     const timer = node.observation.role === 'primary' ? undefined : 'view';
     return { ...describeRole(node, run), ...latest, status: describeProgress(node, run), timer };
@@ -99,10 +103,14 @@ function getCell(node: ReportedNode, run: DrawnRun, sequence: number): LogCell {
 }
 
 /** Returns the count that a replica is waiting for: of a view change, or of its first unexecuted number. */
-function describeProgress(node: ReportedNode, { state, quorum }: DrawnRun): Detail | undefined {
+function describeProgress(
+  node: ReportedNode,
+  { state, quorum, contestedSequence }: DrawnRun,
+): Detail | undefined {
   const votes = countVotes(node);
   if (votes !== undefined) return countTowardsQuorum('votes', votes, quorum.needed);
   const { executed = 0, shown = [] } = node.observation.slots ?? {};
+  if (contestedSequence !== undefined && executed >= contestedSequence) return undefined;
   const next = shown.find(({ sequence }) => sequence === executed + 1);
   // The reported count includes the PRE-PREPARE, besides which the paper requires 2f PREPAREs (section 4.2).
   if (next?.phase === 'pre-prepared')

@@ -19,6 +19,7 @@ import {
 } from '../../figure/parts/cluster-logs.js';
 import type { ExplainHandler } from '../../figure/parts/log-band.js';
 import { reducedMotion } from '../../ui/hooks/media-queries.js';
+import { findContestedSequence } from '../byzantine/manual/players.js';
 import { getClusterMembers } from '../members.js';
 import { getDisplayedRun, getRunProtocol } from '../run-protocol.js';
 import { findAgreementViolation } from '../safety/displayed-safety.js';
@@ -188,6 +189,7 @@ function getSource(stores: Stores): PictureSource {
     ...getDisplayedRun(stores),
     clusterMs: viewStore.displayedClusterMs(),
     figure: getRunProtocol(cluster).figure,
+    contestedSequence: findContestedSequence(cluster),
     findPendingValue: (node) =>
       node === roster.self?.id && last?.outcome.type === 'waiting' ? last.text : undefined,
     isAgreementViolated:

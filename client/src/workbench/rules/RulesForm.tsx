@@ -15,8 +15,9 @@ import { getRule } from '../../protocols/rule-book.js';
 import { Button } from '../../ui/Button.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { useStores } from '../stores/index.js';
-import { type CounterexampleTopic, getCounterexampleUrl } from './counterexample-link.js';
+import type { CounterexampleTopic } from './counterexample-link.js';
 import { areSameRules, explainQuorum } from './describe-rules.js';
+import { ShowMeLink } from './ShowMeLink.js';
 import { rulesText } from './text.js';
 import '../../ui/styles/rule-switch.css';
 import './rules-form.css';
@@ -129,24 +130,10 @@ type ConsequenceProps = Pick<Props, 'protocol' | 'children'> & {
 
 /** What can go wrong, beside the link that shows it. */
 function Consequence({ protocol, topic, name, children }: ConsequenceProps) {
-  const text = rulesText.value;
-  // Leaving a room's page would crash its node.
-  const isInRoom = useStores().room !== null;
   return (
     <div class="rule-consequence">
       <p class="muted">{children}</p>
-      {topic !== 'joint-consensus' && (
-        <a
-          class="button"
-          href={getCounterexampleUrl(protocol, topic)}
-          target={isInRoom ? '_blank' : undefined}
-          rel="noopener"
-          aria-label={text.showMeAbout(name)}
-        >
-          {text.showMe}
-          {isInRoom && ' ↗'}
-        </a>
-      )}
+      {topic !== 'joint-consensus' && <ShowMeLink protocol={protocol} topic={topic} name={name} />}
     </div>
   );
 }

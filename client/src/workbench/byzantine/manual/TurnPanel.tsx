@@ -14,6 +14,7 @@ import { getValueFill } from '../../../ui/theme.js';
 import { isShowingNow } from '../../actions/run-actions.js';
 import { colourValue } from '../../colour-value.js';
 import { Headline } from '../../headline/Headline.js';
+import { ShowMeLink } from '../../rules/ShowMeLink.js';
 import { useStores } from '../../stores/index.js';
 import { manualText, phaseNames } from '../text.js';
 import { describeTurn, type TurnDescription } from './describe-turn.js';
@@ -26,8 +27,8 @@ import {
   stopPlaying,
   submitValues,
 } from './moves.js';
-import { listKnownPlayers } from './players.js';
-import { findReport, listTurns, readTable, type Table } from './table.js';
+import { listKnownPlayers, listTurns } from './players.js';
+import { findReport, readTable, type Table } from './table.js';
 import { turnText } from './text.js';
 import { listOwnTurns, listPhases, listRecipients, type Phase, suggestRequest, type Turn } from './turn.js';
 import './turn-panel.css';
@@ -42,7 +43,7 @@ const isMoving = signal(false);
 /** Returns the current table while somebody chooses messages. Breakpoints and the trace are not signals. */
 function useTable(): Table | null {
   const stores = useStores();
-  const hasTurns = listTurns(stores).length > 0;
+  const hasTurns = listTurns(stores.cluster).length > 0;
   usePeriodicRerender(hasTurns || listKnownPlayers(stores.cluster).length > 0 ? refreshIntervalMs : null);
   const isPlaying = stores.cluster.byzantineNodes.value.some(({ play, ended }) => play?.holdsAll && !ended);
   return (hasTurns || isPlaying) && isShowingNow(stores) ? readTable(stores) : null;
@@ -80,7 +81,7 @@ export function TurnPanel() {
 function useEndOfAbandonedTurns(): void {
   const stores = useStores();
   const { cluster, roster, commands } = stores;
-  const absent = listTurns(stores)
+  const absent = listTurns(cluster)
     .map(({ player }) => player)
     .filter((player) => !roster.isUp(player) || !listKnownPlayers(cluster).includes(player));
   const isDue = useSustainedCondition(
@@ -92,7 +93,11 @@ function useEndOfAbandonedTurns(): void {
   }, [isDue, absent.join()]);
 }
 
-function Lines({ description: { lines, awaited } }: { readonly description: TurnDescription }) {
+function Lines({
+  description: { lines, awaited, counterexample },
+}: {
+  readonly description: TurnDescription;
+}) {
   const stores = useStores();
   return (
     <div class="turn-lines">
@@ -101,6 +106,9 @@ function Lines({ description: { lines, awaited } }: { readonly description: Turn
           <Sentence text={line} quote={(value) => colourValue(value)} />
         </p>
       ))}
+      {counterexample !== undefined && (
+        <ShowMeLink protocol="pbft" topic={counterexample} name={turnText.value.commitPhase} />
+      )}
       {awaited.length > 0 && canControl(stores.cluster) && (
         <MoveButton move={() => endTurns(stores, awaited)}>
           {turnText.value.continueWithout(awaited.map((node) => stores.roster.nameOf(node)))}

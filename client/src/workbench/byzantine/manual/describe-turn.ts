@@ -3,12 +3,10 @@ import type { Stores } from '../../stores/index.js';
 import { getPrimary, type Table } from './table.js';
 import { turnText } from './text.js';
 import { listAwaitedPlayers, listOwnTurns, type Turn } from './turn.js';
-import { createNames, describeNewView, describeVerdict } from './verdict.js';
+import { createNames, describeNewView, describeVerdict, type Verdict } from './verdict.js';
 
 /** What a page says while nodes are played by hand. Without a `title`, the usual headline stays. */
-export type TurnDescription = {
-  readonly title?: string;
-  readonly reason?: string;
+export type TurnDescription = Partial<Verdict> & {
   readonly lines: readonly string[];
   /** The other people's nodes for which the cluster waits. */
   readonly awaited: readonly NodeId[];
@@ -25,7 +23,7 @@ export function describeTurn(stores: Stores, table: Table): TurnDescription | nu
   if (first === undefined) return null;
   const awaited = [...new Set(due.map(({ player }) => player))];
   if (due.every(({ kinds }) => kinds.length === 0))
-    return { ...describeVerdict(stores, table, first), reason: describeTimers(table, first.epoch), awaited };
+    return { ...describeResult(stores, table, first), awaited };
   const { othersChoose, othersWait } = turnText.value;
   return {
     title: othersChoose(awaited.map(createNames(stores, table).name)),
@@ -49,18 +47,18 @@ function describeOwnTurn(stores: Stores, table: Table, turn: Turn): TurnDescript
     lines,
     awaited,
   });
+  const hasHidden = play.choices.some(({ request }) => request === 'hide');
   switch (step) {
     case 'submit':
       return ask(
         text.role(subject, getPrimary(table, epoch) === player),
         text.challenge,
         text.needsRequests,
-        text.friend,
+        ...(table.players.length > 1 ? [] : [text.friend]),
       );
     case 'PrePrepare':
       return ask(text.propose(subject), text.challenge);
     case 'Prepare': {
-      const hasHidden = play.choices.some(({ request }) => request === 'hide');
       const newView = play.slot === null ? null : describeNewView(stores, table, turn, hasHidden);
       return ask(text.prepare(subject), newView ?? text.challenge);
     }
@@ -75,22 +73,41 @@ function describeOwnTurn(stores: Stores, table: Table, turn: Turn): TurnDescript
     case 'NewView':
       return ask(text.newView(subject, epoch), text.newViewRule);
     case 'timers':
-      return { lines: [describeWait(table, epoch, name(getPrimary(table, epoch) ?? ''))], awaited };
-    case 'result':
-      return { ...describeVerdict(stores, table, turn), reason: describeTimers(table, epoch), awaited };
+      return { ...describeWait(table, turn, name(getPrimary(table, epoch) ?? '')), awaited };
+    case 'result': {
+      const result = describeResult(stores, table, turn);
+      const hasChangedView = play.choices.some(({ phase }) => phase === 'ViewChange');
+      const newView = hasChangedView ? describeNewView(stores, table, turn, hasHidden) : null;
+      return { ...result, lines: [...(newView === null ? [] : [newView]), ...result.lines], awaited };
+    }
   }
 }
 
-function describeTimers({ view }: Table, epoch: number): string {
-  return view > epoch ? turnText.value.movedOn(view) : turnText.value.timersWait;
+function describeResult(stores: Stores, table: Table, position: Pick<Turn, 'epoch' | 'sequence'>): Verdict {
+  const { movedOn, timersWait } = turnText.value;
+  const verdict = describeVerdict(stores, table, position);
+  return {
+    ...verdict,
+    reason: table.view > position.epoch ? movedOn(table.view) : (verdict.reason ?? timersWait),
+  };
 }
 
 /** Says what the next view still needs. */
-function describeWait({ view, states, byzantine, voters }: Table, epoch: number, primary: string): string {
+function describeWait(
+  table: Table,
+  { epoch, player }: Turn,
+  primary: string,
+): Omit<TurnDescription, 'awaited'> {
+  const { view, states, byzantine, voters } = table;
   const text = turnText.value;
-  if (view === epoch) return text.awaitsNewView(epoch, primary);
+  if (view === epoch) return { lines: [text.awaitsNewView(epoch, primary)] };
   const isPending = [...states].some(
     ([node, { detail }]) => !byzantine.includes(node) && Number(detail['waiting']) > 0,
   );
-  return isPending ? text.timersRun : text.nothingOverdue(Math.floor((voters.length - 1) / 3) + 1);
+  if (isPending) return { lines: [text.timersRun] };
+  return {
+    title: text.noViewChange,
+    reason: text.nothingOverdue(Math.floor((voters.length - 1) / 3) + 1),
+    lines: [getPrimary(table, view) === player ? text.withholdRequest : text.crashPrimary],
+  };
 }

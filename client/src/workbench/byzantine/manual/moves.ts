@@ -6,7 +6,8 @@ import { exampleValues } from '../../../ui/text/example-values.js';
 import { resumeForValue } from '../../situation/first-move.js';
 import type { Stores } from '../../stores/index.js';
 import { getPresets } from '../../stores/room.js';
-import { listExecutions, listTurns, readTable, type Table } from './table.js';
+import { listTurns } from './players.js';
+import { listExecutions, readTable, type Table } from './table.js';
 import { findTurn, listLatestRequests, listRivals, type Turn } from './turn.js';
 
 /*
@@ -32,7 +33,7 @@ export async function stopPlaying(stores: Stores, players: readonly NodeId[]): P
 
 /** Lets the cluster continue without waiting for these players. */
 export async function endTurns(stores: Stores, players: readonly NodeId[], except?: string): Promise<void> {
-  for (const { id, player } of listTurns(stores))
+  for (const { id, player } of listTurns(stores.cluster))
     if (players.includes(player) && id !== except)
       await requireControl(stores.cluster).breakpoints.remove(id);
 }

@@ -4,12 +4,10 @@ import {
   readRuleChanges,
   type SequenceNumberProgress,
 } from '@quorate/protocols/core';
-import type { TurnEvent } from '@quorate/runtime';
 import { requestKnownNote } from '@quorate/runtime/faults';
 import type { TraceEvent } from '@quorate/runtime/trace';
-import { requireControl } from '../../../cluster/cluster.js';
 import type { Stores } from '../../stores/index.js';
-import { listKnownPlayers } from './players.js';
+import { listKnownPlayers, listTurns } from './players.js';
 
 /** The protocol's own events abbreviate digests. */
 const tracedDigestLength = 8;
@@ -46,7 +44,7 @@ export type Table = {
   readonly executions: readonly SlotReport[];
   /** Oldest first. */
   readonly requests: readonly KnownRequest[];
-  readonly turns: readonly (TurnEvent & { readonly id: string })[];
+  readonly turns: ReturnType<typeof listTurns>;
   /** The delivered messages whose receivers have given a reason. */
   readonly decisions: readonly Extract<TraceEvent, { type: 'delivered' }>[];
   /** Returns the text of the request with this digest or its abbreviation, if any node has reported it. */
@@ -79,17 +77,9 @@ export function readTable({ cluster, roster }: Stores<'cluster' | 'roster'>): Ta
     hasViewStarted: view === 0 || correct.some(({ epoch, leader }) => epoch === view && leader !== null),
     nextSequence: 1 + Math.max(0, ...correct.map(({ slots }) => slots?.executed ?? 0)),
     hasCommitPhase: !readRuleChanges(options).disabledRules.includes('commit-phase'),
-    turns: listTurns({ cluster }),
+    turns: listTurns(cluster),
     ...readEvents(cluster.trace().filter((event) => event.run === run)),
   };
-}
-
-/** Returns the breakpoints with which players make the cluster wait for them. */
-export function listTurns({ cluster }: Stores<'cluster'>): Table['turns'] {
-  if (cluster.readStatus().run === null) return [];
-  return requireControl(cluster)
-    .breakpoints.list()
-    .flatMap(({ id, breakpoint: { on } }) => (on.event === 'turn' ? { ...on, id } : []));
 }
 
 function readEvents(

@@ -16,7 +16,9 @@ export const turn: typeof turnText.value = {
   propose: (player) => `${who(player)} 프라이머리입니다. 누구에게 무엇을 보낼까요?`,
   prepare: (player) => `${who(player)} 백업입니다. 누구에게 어떤 표를 보낼까요?`,
   commit: (player) => `${whose(player)} COMMIT을 누구에게 보낼까요?`,
-  commitRule: (quorum) => `노드는 준비된 값에 COMMIT이 ${quorum}개 모이면 실행합니다.`,
+  commitRule: (quorum) =>
+    `뷰가 바뀌어도 값을 잃지 않도록, 준비된 노드는 COMMIT이 ${quorum}개 모여야 실행합니다.`,
+  commitPhase: '커밋 단계',
   viewChange: (player, view) => `${whose(player)} VIEW-CHANGE(뷰 ${view})에 무엇을 담을까요?`,
   certificate: (value) =>
     value === null
@@ -37,11 +39,14 @@ export const turn: typeof turnText.value = {
   nextRequest: '다음 요청',
   nextView: '뷰 변경',
   joinView: (view) => `뷰 ${appendKoreanParticle(String(view), '으로/로')} 이동`,
-  timersWait: '타이머가 멈춰 있어 아직 뷰 변경은 없습니다.',
+  timersWait: '타이머가 멈춰 있어 뷰 변경이 저절로 시작되지는 않습니다.',
   movedOn: (view) => `정상 노드는 뷰 ${appendKoreanParticle(String(view), '으로/로')} 넘어갔습니다.`,
   timersRun: '타이머가 다시 갑니다. 요청이 제때 실행되지 않으면 백업이 뷰 변경을 요청합니다.',
+  noViewChange: '뷰 변경을 요청하는 정상 노드가 없습니다.',
   nothingOverdue: (needed) =>
-    `밀린 요청이 없고, 정상 노드는 VIEW-CHANGE를 ${needed}개 받아야 뷰 변경에 참여합니다. 뷰를 바꾸려면 프라이머리를 다운시키고 다음 요청으로 넘어가세요.`,
+    `밀린 요청이 없고, 정상 노드는 VIEW-CHANGE를 ${needed}개 받아야 뷰 변경에 참여합니다.`,
+  withholdRequest: '요청이 밀리게 하려면 ‘다음 요청’을 누르고 아무에게도 보내지 마세요.',
+  crashPrimary: '요청이 밀리게 하려면 프라이머리를 선택해 다운시킨 뒤 ‘다음 요청’을 누르세요.',
   awaitsNewView: (view, primary) =>
     `${subject(primary)} 정족수만큼 VIEW-CHANGE를 모아 NEW-VIEW를 보내면 뷰 ${subject(String(view))} 시작됩니다.`,
   othersChoose: (names) => `${subject(names)} 보낼 메시지를 고르고 있습니다.`,
@@ -74,6 +79,14 @@ export const turnVerdict: typeof verdictText.value = {
   free: (sequence) => `인증서를 담은 VIEW-CHANGE가 없어 순번 ${subject(String(sequence))} 다시 비었습니다.`,
   proposedAgain: (value) => `VIEW-CHANGE에 ${value}의 인증서가 있어 다시 제안됩니다.`,
   hiddenInVain: (value) => `숨겨도 소용없었습니다. 다른 VIEW-CHANGE에 ${value}의 인증서가 있었습니다.`,
+  sharedCorrectNode: (quorum, nodes) =>
+    `${nodes}개 중 ${quorum}개인 두 정족수에는 늘 정상 노드가 겹치고, 그 노드는 한 뷰에서 한 값에만 투표합니다.`,
+  breakable: (quorum, nodes) =>
+    `다른 거짓말은 통할 수 있습니다. ${nodes}개 중 ${quorum}개인 두 정족수에는 정상 노드가 겹치지 않을 수 있습니다.`,
+  whyNodes: (nodes, byzantine) =>
+    `왜 노드가 ${nodes}개일까요? ${byzantine}개가 침묵해도 정족수가 모여야 합니다. 노드가 ${nodes - 1}개라면 정족수는 ${nodes - 1 - byzantine}개이고, 두 정족수에 비잔틴 노드만 겹칠 수 있습니다.`,
+  breakAcrossViews:
+    '거짓말만으로는 부족합니다. 메시지가 유실되어 정상 노드 하나만 실행하고, 뷰 변경에서 그 노드가 빠져야 합니다.',
   overlap: (quorum, nodes, shared, byzantine) =>
     `노드 ${nodes}개에서 크기 ${quorum}인 두 정족수는 ${shared}개만 겹칠 수 있는데, 비잔틴 노드가 ${byzantine}개입니다. 정상 노드가 두 값에 모두 투표할 필요가 없었습니다.`,
   disjoint: (quorum, nodes) =>

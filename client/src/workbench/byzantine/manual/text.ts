@@ -22,7 +22,8 @@ export const turnText = defineText('turn', {
   prepare: (player: Player) => `${is(player)} a backup. Who gets which vote?`,
   commit: (player: Player) => `Who gets ${its(player)} COMMIT?`,
   commitRule: (quorum: number) =>
-    `A node executes a value that it has prepared after ${formatCount(quorum, 'COMMIT')}.`,
+    `A prepared node waits for ${formatCount(quorum, 'COMMIT')} before it executes, so that no view change can lose the value.`,
+  commitPhase: 'the commit phase',
   viewChange: (player: Player, view: number) => `What does ${its(player)} VIEW-CHANGE for view ${view} say?`,
   certificate: (value: string | null): string =>
     value === null
@@ -43,11 +44,14 @@ export const turnText = defineText('turn', {
   nextRequest: 'Next request',
   nextView: 'View change',
   joinView: (view: number) => `Go to view ${view}`,
-  timersWait: 'The timers wait, so there is no view change yet.',
+  timersWait: 'Timeouts are paused, so no view change starts by itself.',
   movedOn: (view: number) => `The correct nodes have moved on to view ${view}.`,
   timersRun: 'The timers are running. A backup asks for the next view when a request is overdue.',
+  noViewChange: 'No correct node wants a view change.',
   nothingOverdue: (needed: number) =>
-    `No request is overdue, and a correct node joins a view change only after ${formatCount(needed, 'VIEW-CHANGE')}. To get one, crash the primary and play the next request.`,
+    `No request is overdue, and a node joins in only after ${formatCount(needed, 'VIEW-CHANGE')}.`,
+  withholdRequest: 'To make a request overdue, press Next request and send nothing to anyone.',
+  crashPrimary: 'To make a request overdue, select the primary and crash it. Then press Next request.',
   awaitsNewView: (view: number, primary: string) =>
     `View ${view} starts once ${primary} has a quorum of VIEW-CHANGEs and sends its NEW-VIEW.`,
   othersChoose: (names: Names) =>
@@ -85,6 +89,14 @@ export const verdictText = defineText('turnVerdict', {
     `No VIEW-CHANGE had a certificate, so sequence number ${sequence} is free again.`,
   proposedAgain: (value: string) => `A VIEW-CHANGE had a certificate for ${value}, so it is proposed again.`,
   hiddenInVain: (value: string) => `Hiding failed: another VIEW-CHANGE had the certificate for ${value}.`,
+  sharedCorrectNode: (quorum: number, nodes: number) =>
+    `Any two quorums of ${quorum} among ${nodes} share a correct node, which votes for one value per view.`,
+  breakable: (quorum: number, nodes: number) =>
+    `Another lie can work: two quorums of ${quorum} among ${nodes} need not share a correct node.`,
+  whyNodes: (nodes: number, byzantine: number) =>
+    `Why ${nodes} nodes? A quorum must form even if ${byzantine} ${byzantine === 1 ? 'stays' : 'stay'} silent. Among ${nodes - 1} it would be ${nodes - 1 - byzantine}, and two quorums could share only ${byzantine === 1 ? 'the Byzantine node' : 'Byzantine nodes'}.`,
+  breakAcrossViews:
+    'A lie alone is not enough. Messages must be lost, so that only one correct node executes and a view change misses it.',
   overlap: (quorum: number, nodes: number, shared: number, byzantine: number) =>
     `Two quorums of ${quorum} among ${nodes} may share only ${formatCount(shared, 'node')}, and ${byzantine} ${byzantine === 1 ? 'is' : 'are'} Byzantine. No correct node had to vote for both values.`,
   disjoint: (quorum: number, nodes: number) =>

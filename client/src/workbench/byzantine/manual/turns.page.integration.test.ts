@@ -4,6 +4,7 @@ import { SuggestedTable } from '../../../../testing/live/suggested-table.js';
 import { stubBrowser } from '../../../../testing/live/virtual-browser.js';
 import { stripMarkup } from '../../../ui/text/sentence.js';
 import { isActionAvailable, performAction } from '../../actions/action.js';
+import { getPicture } from '../../picture/use-picture.js';
 import type { Stores } from '../../stores/index.js';
 import { chooseMessages } from '../actions.js';
 import { describeTurn } from './describe-turn.js';
@@ -14,7 +15,10 @@ import { listOwnTurns, listRecipients, suggestRequest, type Turn } from './turn.
 beforeEach(() => stubBrowser());
 
 /** Starts a free cluster of four replicas at the default speed. Spares play those for which there is no person. */
-async function openTable(people: number, options?: { readonly quorumSize: number }) {
+async function openTable(
+  people: number,
+  options?: { readonly quorumSize: number } | { readonly unsafeDisabledRules: readonly string[] },
+) {
   const table = await new SuggestedTable(people, 1).start('pbft');
   await table.pass(12_000);
   if (options !== undefined) {
@@ -36,7 +40,8 @@ async function openTable(people: number, options?: { readonly quorumSize: number
   /** Makes a replica Byzantine on its owner's phone, or on the first phone if it is a spare. */
   const play = async (position: number) => {
     const node = voters[position] ?? '';
-    const { stores } = table.phones.find(({ tab }) => tab.id === node) ?? table.anyone;
+    const phone = table.phones.find(({ tab }) => tab.id === node) ?? table.anyone;
+    let { stores } = phone;
     const listTurns = () => listOwnTurns(stores, readTable(stores));
     const awaitStep = async (step: Turn['step']): Promise<Turn> => {
       for (let ms = 0; listTurns()[0]?.step !== step && ms < 20_000; ms += 500) await table.pass(500);
@@ -64,6 +69,13 @@ async function openTable(people: number, options?: { readonly quorumSize: number
         });
         await perform(sendChoices(stores, turn, choices));
       },
+      async reload() {
+        table.close(phone);
+        await table.pass(1_000);
+        table.bringBack(phone);
+        stores = phone.stores;
+        await table.pass(10_000);
+      },
       nextRequest: () => perform(playNextRequest(stores, listTurns())),
       nextView: () => perform(playNextView(stores, listTurns())),
       stop: () => perform(stopPlaying(stores, [node])),
@@ -85,6 +97,8 @@ test('a primary takes its time, reads what defeated two lies, and is replaced on
   for (const text of [primary.read(), read(other)]) {
     expect(text).toContain('R1 and R2 executed “pizza” with a quorum of 3 COMMITs.');
     expect(text).toContain('At R3, “tea” got 1 PREPARE and needs 2, to make a quorum of 3');
+    expect(text).toContain('Any two quorums of 3 among 4 share a correct node');
+    expect(text).toContain('Why 4 nodes? A quorum must form even if 1 stays silent. Among 3 it would be 2');
   }
 
   await primary.nextRequest();
@@ -170,4 +184,61 @@ test('a primary that stops before it has lied stays the primary', async () => {
   await primary.stop();
   await table.pass(15_000);
   expect(readCluster()).toMatchObject({ view: 0, nextSequence: 3 });
+});
+
+test('every page’s cards show the sequence number of the verdict until the player stops', async () => {
+  const { table, play, readCluster } = await openTable(4);
+  const backup = await play(3);
+  await backup.submit();
+  await backup.send('Prepare', null, null, null);
+  await backup.send('Commit');
+  await table.pass(5_000);
+  expect(readCluster().nextSequence).toBe(3);
+  const [, first] = /Only “(\w+)” is executed at sequence number 1/.exec(backup.read()) ?? [];
+  const readCards = () =>
+    new Set(table.phones.flatMap(({ stores }) => getPicture(stores).actors.map(({ value }) => value)));
+  expect(readCards()).toEqual(new Set([first]));
+  await backup.stop();
+  expect(readCards()).toEqual(new Set([first === 'pizza' ? 'tea' : 'pizza']));
+});
+
+test('a lie that fails under an unsafe quorum is not called impossible', async () => {
+  const { play } = await openTable(4, { quorumSize: 2 });
+  const primary = await play(0);
+  await primary.submit();
+  await primary.send('PrePrepare', 0, 0, null);
+  await primary.send('Commit');
+  expect(primary.read()).toContain('Another lie can work: two quorums of 2 among 4');
+  expect(primary.read()).not.toContain('Why 4 nodes?');
+});
+
+test('without the commit phase, the result says why hiding failed and what a violation takes', async () => {
+  const { table, play } = await openTable(1, { unsafeDisabledRules: ['commit-phase'] });
+  const primary = await play(0);
+  await primary.submit();
+  await primary.send('PrePrepare', 1, 0, 0);
+  await primary.nextView();
+  await primary.send('ViewChange', 'hide', 'hide', 'hide');
+  await primary.send('Prepare', 1, 1, 1);
+  expect(primary.read()).toMatch(/Hiding failed.*A lie alone is not enough/);
+  const { stores } = table.anyone;
+  expect(describeTurn(stores, readTable(stores))?.counterexample).toBe('commit-phase');
+});
+
+test('a primary whose reload has lost the pending requests reads how to get its view change', async () => {
+  const { play } = await openTable(1);
+  const primary = await play(0);
+  await primary.submit();
+  await primary.send('PrePrepare', 0, 0, 1);
+  await primary.send('Commit', 0, null, 1);
+  await primary.nextView();
+  await primary.reload();
+  await primary.send('ViewChange', 'hide', 'hide', 'hide');
+  expect(primary.read()).toMatch(/No correct node wants a view change.*Next request and send nothing/);
+  await primary.nextRequest();
+  await primary.submit();
+  await primary.send('PrePrepare', null, null, null);
+  await primary.nextView();
+  await primary.send('ViewChange');
+  expect(await primary.awaitStep('Prepare')).toMatchObject({ epoch: 1 });
 });

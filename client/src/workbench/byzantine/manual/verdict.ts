@@ -9,7 +9,14 @@ import { verdictText } from './text.js';
 type Position = { readonly epoch: number; readonly sequence: number };
 
 /** What has become of a sequence number in one view, and the counts and signatures that decided it. */
-export type Verdict = { readonly title: string; readonly lines: readonly string[] };
+export type Verdict = {
+  readonly title: string;
+  /** Why no other value could be executed, or what a player can try next. */
+  readonly reason?: string;
+  readonly lines: readonly string[];
+  /** The disabled rule whose counterexample shows what this attempt lacked. */
+  readonly counterexample?: 'commit-phase';
+};
 
 /** Returns the functions that put nodes and requests into a sentence. */
 export function createNames({ roster }: Stores<'roster'>, table: Table) {
@@ -49,7 +56,10 @@ export function describeVerdict(stores: Stores<'roster'>, table: Table, position
   );
   const current = reports.filter(({ node, phase }) => phase === 'executed' || table.up.includes(node));
   const groups = groupBy(current, (each) => describeProgress(table, [{ ...each, node: '' }], words));
+  const { lines: lesson = [], ...explanation } =
+    first === undefined ? {} : explainAgreement(table, first[0].quorum);
   return {
+    ...explanation,
     title:
       first !== undefined
         ? text.onlyOne(value(first[0].digest), position.sequence)
@@ -63,8 +73,23 @@ export function describeVerdict(stores: Stores<'roster'>, table: Table, position
         ? [text.unproposed(unproposed.map(words.name))]
         : []),
       ...describeUncountedVote(table, position, words),
+      ...lesson,
     ],
   };
+}
+
+/** Says why only one value was executed, or else that the cluster does not guarantee it. */
+function explainAgreement(
+  { voters, byzantine, hasCommitPhase }: Table,
+  quorum: number,
+): Partial<Omit<Verdict, 'title'>> {
+  const text = verdictText.value;
+  const [nodes, faulty] = [voters.length, byzantine.length];
+  if (2 * quorum - nodes <= faulty) return { reason: text.breakable(quorum, nodes) };
+  const reason = text.sharedCorrectNode(quorum, nodes);
+  if (!hasCommitPhase) return { reason, lines: [text.breakAcrossViews], counterexample: 'commit-phase' };
+  const isSmallest = nodes === 3 * faulty + 1 && quorum === nodes - faulty;
+  return { reason, lines: isSmallest ? [text.whyNodes(nodes, faulty)] : [] };
 }
 
 /** Says how far a request has come at replicas that have the same counts for it. */
