@@ -5,6 +5,7 @@ import { stubBrowser } from '../../../../testing/live/virtual-browser.js';
 import { stripMarkup } from '../../../ui/text/sentence.js';
 import { isActionAvailable, performAction } from '../../actions/action.js';
 import { getPicture } from '../../picture/use-picture.js';
+import { getChosenOptions } from '../../setup/run-choices.js';
 import type { Stores } from '../../stores/index.js';
 import { chooseMessages } from '../actions.js';
 import { describeTurn } from './describe-turn.js';
@@ -24,7 +25,9 @@ async function openTable(
   if (options !== undefined) {
     const { quorate } = table.anyone.tab;
     await table.room.waitFor(quorate.stop());
-    await table.room.waitFor(quorate.start({ protocol: 'pbft', options }));
+    await table.room.waitFor(
+      quorate.start({ protocol: 'pbft', options: { ...getChosenOptions('pbft'), ...options } }),
+    );
     await table.pass(5_000);
   }
   const { voters } = table.anyone.stores.cluster.readStatus();
