@@ -86,7 +86,7 @@ export const turnVerdict: typeof verdictText.value = {
   whyNodes: (nodes, byzantine) =>
     `왜 노드가 ${nodes}개일까요? ${byzantine}개가 침묵해도 정족수가 모여야 합니다. 노드가 ${nodes - 1}개라면 정족수는 ${nodes - 1 - byzantine}개이고, 두 정족수에 비잔틴 노드만 겹칠 수 있습니다.`,
   breakAcrossViews:
-    '거짓말만으로는 부족합니다. 메시지가 유실되어 정상 노드 하나만 실행하고, 뷰 변경에서 그 노드가 빠져야 합니다.',
+    '커밋 단계가 없는 틈을 노리려면 메시지가 유실되어 정상 노드 하나만 실행하고, 뷰 변경에서 그 노드가 빠져야 합니다.',
   overlap: (quorum, nodes, shared, byzantine) =>
     `노드 ${nodes}개에서 크기 ${quorum}인 두 정족수는 ${shared}개만 겹칠 수 있는데, 비잔틴 노드가 ${byzantine}개입니다. 정상 노드가 두 값에 모두 투표할 필요가 없었습니다.`,
   disjoint: (quorum, nodes) =>

@@ -96,7 +96,7 @@ export const verdictText = defineText('turnVerdict', {
   whyNodes: (nodes: number, byzantine: number) =>
     `Why ${nodes} nodes? A quorum must form even if ${byzantine} ${byzantine === 1 ? 'stays' : 'stay'} silent. Among ${nodes - 1} it would be ${nodes - 1 - byzantine}, and two quorums could share only ${byzantine === 1 ? 'the Byzantine node' : 'Byzantine nodes'}.`,
   breakAcrossViews:
-    'A lie alone is not enough. Messages must be lost, so that only one correct node executes and a view change misses it.',
+    'To exploit the missing commit phase, messages must be lost: only one correct node executes, and a view change misses it.',
   overlap: (quorum: number, nodes: number, shared: number, byzantine: number) =>
     `Two quorums of ${quorum} among ${nodes} may share only ${formatCount(shared, 'node')}, and ${byzantine} ${byzantine === 1 ? 'is' : 'are'} Byzantine. No correct node had to vote for both values.`,
   disjoint: (quorum: number, nodes: number) =>

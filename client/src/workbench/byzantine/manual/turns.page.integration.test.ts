@@ -223,7 +223,7 @@ test('without the commit phase, the result says why hiding failed and what a vio
   await primary.nextView();
   await primary.send('ViewChange', 'hide', 'hide', 'hide');
   await primary.send('Prepare', 1, 1, 1);
-  expect(primary.read()).toMatch(/Hiding failed.*A lie alone is not enough/);
+  expect(primary.read()).toMatch(/Hiding failed.*messages must be lost/);
   const { stores } = table.anyone;
   expect(describeTurn(stores, readTable(stores))?.counterexample).toBe('commit-phase');
 });
