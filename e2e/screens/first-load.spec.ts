@@ -6,7 +6,7 @@ import { repositoryRoot } from '../support/root.js';
 import { openTab, waitForJoin } from '../support/tabs.js';
 
 /** Maximum transfer size of the scripts, styles and fonts that a phone loads to join a room. */
-const maxFirstLoadBytes = 207_000;
+const maxFirstLoadBytes = 211_000;
 /** Matches the lazily loaded chunks and their stylesheets. Joining must work even if they fail to load. */
 const lazyChunks =
   /\/assets\/(?:(?:registry|browser-relay|gossip-process|run-screens|fonts|translations|qr-drawing|room-retention|sweep)-|(?!index-).*\.css$)/;

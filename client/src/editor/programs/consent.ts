@@ -45,8 +45,12 @@ export function chooseSource(
   { roomVersion }: Pick<Room, 'roomVersion'>,
   options: CustomOptions,
 ): string | null {
-  if (options.source === null) return readDraft(options.assignment);
   if (roomVersion === null) return null;
+  if (options.source === null) {
+    const { wasAsked, choice = null } = programConsents.at(roomVersion.document.code).load() ?? {};
+    // A user who only watches runs no code, not even their own.
+    return wasAsked === true && choice === null ? null : readDraft(options.assignment);
+  }
   if (!needsConsent(roomVersion)) return options.source;
   const choice = findChoice(roomVersion.document.code, options);
   if (choice === null) return null;

@@ -105,6 +105,18 @@ test('gives a node another member’s source only with its user’s consent', as
   expect(choose('theirs')).toBe('theirs');
 });
 
+test('does not run the draft of a user who only watches, if another member starts everyone’s own code', async () => {
+  const { friend } = await openCluster();
+  const { code } = friend.quorate.room();
+  const choose = () => chooseSource(friend.room, { assignment: 'ping', source: null });
+  getDraft('ping').save({ source: 'draft' });
+  programConsents.at(code).erase();
+  saveConsent(code, { wasAsked: true });
+  expect(choose()).toBeNull();
+  saveConsent(code, { choice: 'own' });
+  expect(choose()).toBe('draft');
+});
+
 test('needs consent even if the host signs a list of co-hosts like a teacher’s', async () => {
   const { friend } = await openCluster();
   const version = friend.room.roomVersion ?? expect.fail();
