@@ -265,7 +265,7 @@ export const zabReasonsText = defineText<LogRulesText<typeof zabRules>['reasons'
   }),
   'history-diverged': ({ me, from, keep }) => ({
     did: `${me} can’t synchronize with ${from}.`,
-    because: `${from} tells it to keep everything up to zxid ${keep}, but ${me} does not have that transaction there. That takes a disabled rule, a lost disk, a changed rule or a Byzantine node.`,
+    because: `${from} asks it to keep everything up to zxid ${keep}, but ${me} does not have that transaction there. That takes a disabled rule, a lost disk, a changed rule or a Byzantine node.`,
   }),
   'committed-transaction-kept': ({ me, from, keep }) => ({
     did: `${me} refused to delete a committed transaction for ${from}.`,
