@@ -1,4 +1,7 @@
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
+import { repositoryRoot } from '../support/root.js';
 import { useSimulatedRoom } from '../support/simulated-room.js';
 
 const open = useSimulatedRoom();
@@ -23,4 +26,24 @@ test('a phone changes a rule and a quorum, sees them named, and restores them', 
   await openRules();
   await page.getByRole('button', { name: 'Restore standard rules' }).click();
   await expect(notice).toHaveCount(0);
+});
+
+test('Show me leads from Rules… to a violation, and its script makes the Byzantine node’s choices', async ({
+  page,
+}) => {
+  const file = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
+  await page.goto(`${file}?tabs=4&protocol=pbft`);
+  await page.locator('.protocol-name summary').first().click();
+  await page.getByRole('button', { name: 'Rules…' }).click();
+  const address = await page.getByRole('link', { name: 'Show me: Quorum' }).getAttribute('href');
+  await page.goto(new URL(address ?? '', file).href);
+  const card = page.getByRole('region', { name: 'Counterexample' });
+  await card.getByRole('button', { name: /^Play 1/ }).click();
+  const last = card.getByRole('button', { name: /^Play 2/ });
+  await last.waitFor();
+  await expect(page.locator('.cluster-caption')).not.toContainText('Who gets what?');
+  await last.click();
+  await expect(card).toContainText('S2 executed pizza, and S3 tea.');
+  await expect(page.locator('.cluster-caption')).toContainText('Agreement violated');
+  await expect(card).toBeInViewport({ ratio: 1 });
 });

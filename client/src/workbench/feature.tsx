@@ -147,6 +147,11 @@ export function Slot<Name extends SlotName>(
   return <>{contents.length === 0 ? props.children : contents}</>;
 }
 
+/** Returns whether a script leads through the displayed run, and so makes its choices. */
+export function isGuided(stores: Stores): boolean {
+  return getSlotContents(stores, 'guide', {}).length > 0;
+}
+
 /** Returns whether a feature has replaced the whole screen, as a poll does. */
 export function useIsPageReplaced(): boolean {
   return getSlotContents(useStores(), 'page', {}).length > 0;

@@ -1,5 +1,5 @@
 import { isRunActive, toleratesByzantine } from '../../cluster/cluster.js';
-import type { Feature } from '../feature.js';
+import { type Feature, isGuided } from '../feature.js';
 import type { Stores } from '../stores/index.js';
 import { showsLessonOrLab } from '../stores/room.js';
 import { canMakeByzantine } from './actions.js';
@@ -28,8 +28,10 @@ export const byzantine: Feature = {
 };
 
 /** Returns whether a node of the running cluster is played by hand, or has been. Its turn may outlast it. */
-function hasBeenPlayed({ cluster, room }: Stores): boolean {
+function hasBeenPlayed(stores: Stores): boolean {
+  const { cluster, room } = stores;
   return (
+    !isGuided(stores) &&
     !showsLessonOrLab(room) &&
     cluster.control !== null &&
     isRunActive(cluster) &&
