@@ -8,6 +8,7 @@ import { describeInvariant, type InvariantText } from '../../protocols/common/in
 import { sortByName } from '../../protocols/common/names.js';
 import { describeProblem } from '../../protocols/custom/problem.js';
 import type { DisplayedRun } from '../../protocols/protocol-view.js';
+import { listAgreementViolations } from '../../room/observation/index.js';
 import { listAnnouncements } from '../announcements.js';
 import { getPicture } from '../picture/use-picture.js';
 import { isUnsafe } from '../rules/describe-rules.js';
@@ -77,11 +78,12 @@ export function describeViolation(stores: Stores): ExplainedClaim | null {
     : { kind: hasLied ? 'lied' : 'were-byzantine', ...limit };
   // A node that contradicts itself after losing its disk is proven Byzantine, although nobody has made it lie.
   const isLie = isAttack && nodes.some((node) => !lostDisks.includes(node));
+  // Replicas that have prepared different requests have not decided anything yet.
+  const hasDecided = listAgreementViolations(safety).some(({ kind }) => kind !== 'prepared');
   return {
-    text:
-      disagreement === undefined
-        ? { kind: 'invariant-violated', verdict: violated }
-        : { kind: 'agreement-violated', index: isLog ? conflict.index : null },
+    text: !hasDecided
+      ? { kind: 'invariant-violated', verdict: violated }
+      : { kind: 'agreement-violated', index: isLog ? conflict.index : null },
     why: [conflict?.claim ?? firstConflict, ...(isLie ? [attack] : []), ...changes],
   };
 }

@@ -60,7 +60,7 @@ export const violationConditions: Conditions<ViolationClaims> = {
   'agreement-broken': hasDiverged,
   // The fuzzers' Byzantine nodes can only make contents differ, so any other violation is a false alarm.
   'invariant-violated': ({ verdict }, real) =>
-    real.hasDiverged && ['log-matching', 'one-value-per-ballot'].includes(verdict.invariant),
+    real.hasDiverged && ['log-matching', 'one-value-per-ballot', 'one-prepared'].includes(verdict.invariant),
   'first-conflict': ({ verdict }, real) =>
     real.hasDiverged &&
     ['one-value', 'applied', 'prepared', 'log-matching', 'same-content'].includes(verdict.kind),

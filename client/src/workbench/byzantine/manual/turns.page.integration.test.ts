@@ -5,6 +5,7 @@ import { stubBrowser } from '../../../../testing/live/virtual-browser.js';
 import { stripMarkup } from '../../../ui/text/sentence.js';
 import { isActionAvailable, performAction } from '../../actions/action.js';
 import { getPicture } from '../../picture/use-picture.js';
+import { describeViolation } from '../../safety/describe-violation.js';
 import { getChosenOptions } from '../../setup/run-choices.js';
 import type { Stores } from '../../stores/index.js';
 import { chooseMessages } from '../actions.js';
@@ -129,7 +130,11 @@ test('two friends break agreement, and read why', async () => {
   await primary.send('Commit');
   expect(primary.read()).toContain('R2 is choosing what to send.');
   await backup.send('Prepare');
+  expect(describeViolation(table.anyone.stores)?.text).toMatchObject({
+    verdict: { invariant: 'one-prepared' },
+  });
   await backup.send('Commit');
+  expect(describeViolation(table.anyone.stores)?.text).toEqual({ kind: 'agreement-violated', index: 1 });
   for (const { read } of [primary, backup])
     expect(read()).toMatch(
       /Agreement is broken.*R1 executed “pizza”.*R3 executed “tea”.*only 2 nodes, and 2 are/,
