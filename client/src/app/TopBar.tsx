@@ -12,7 +12,7 @@ import { type Action, ActionButton } from '../workbench/actions/action.js';
 import { actionText } from '../workbench/actions/action.text.js';
 import { togglePause, toggleRoomCode, toggleShortcutHelp } from '../workbench/actions/page-actions.js';
 import { clearFaults, isShowingNow } from '../workbench/actions/run-actions.js';
-import { type ActivityParts, Slot, useIsPageReplaced } from '../workbench/feature.js';
+import { type ActivityParts, isGuided, Slot, useIsPageReplaced } from '../workbench/feature.js';
 import { Brand, Header, PreferenceButtons } from '../workbench/frame/Header.js';
 import { ProtocolMenu } from '../workbench/frame/ProtocolMenu.js';
 import { ContentsLink } from '../workbench/frame/SiteHeader.js';
@@ -151,9 +151,11 @@ function RunSpeed() {
 
 function PauseButton() {
   const stores = useStores();
-  // A situation may begin with a timeout or a proposal instead.
+  // A situation may begin with a timeout or a proposal instead, and resuming would end a script.
   const isNext =
-    stores.cluster.status.value.paused && (!isAtStart(stores) || getFirstMove(stores) === 'resume');
+    stores.cluster.status.value.paused &&
+    !isGuided(stores) &&
+    (!isAtStart(stores) || getFirstMove(stores) === 'resume');
   return (
     <span class="pause-button">
       <ActionButton action={{ ...togglePause, kind: () => (isNext ? 'main' : 'plain') }} />

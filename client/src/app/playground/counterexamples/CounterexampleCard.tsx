@@ -3,7 +3,7 @@ import { Button } from '../../../ui/Button.js';
 import { useStores } from '../../../workbench/stores/index.js';
 import type { CounterexamplePlayer } from './player.js';
 import { type CounterexampleText, counterexamplesText } from './text.js';
-import './counterexample.css';
+import '../../../classroom/try-next/try-next.css';
 
 type Content = { readonly sentence: string; readonly label: string; press(): Promise<void> };
 

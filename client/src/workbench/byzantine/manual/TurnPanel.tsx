@@ -63,8 +63,13 @@ export function TurnPanel() {
   if (table === null || description === null) return null;
   const turns = listOwnTurns(stores, table);
   const [turn] = turns;
+  const replaced = turn !== undefined ? 'logs actions' : description.lines.length > 0 ? 'logs' : '';
   return (
-    <section class={turn === undefined ? 'turn-panel' : 'turn-panel own'} aria-label={turnText.value.label}>
+    <section
+      class={turn === undefined ? 'turn-panel' : 'turn-panel own'}
+      data-replaces={`suggestion ${replaced}`}
+      aria-label={turnText.value.label}
+    >
       {turn === undefined ? (
         <Lines description={description} />
       ) : (
