@@ -169,8 +169,8 @@ test('a class stores what the privacy page lists, and its end erases all names b
   const unlisted = stored.filter((item) => !listed.some(({ matches }) => matches(item)));
   expect(unlisted.map(({ name }) => name)).toEqual([]);
   const unused = ofClass.filter(({ matches }) => !stored.some(matches)).map(({ name }) => name);
-  // Only version 2.2 wrote the first, and this class has no plan.
-  expect(unused.sort()).toEqual(['quorate.class-records', 'quorate.planPosition']);
+  // Only version 2.2 wrote the first, only a free cluster the second, and this class has no plan.
+  expect(unused.sort()).toEqual(['quorate.class-records', 'quorate.consent.CODE', 'quorate.planPosition']);
 
   // A page saves when it is hidden or closed.
   await student.page.reload();

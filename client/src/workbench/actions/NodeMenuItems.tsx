@@ -44,7 +44,6 @@ export function NodeMenuItems({ member }: Props) {
   const proposesFirst = getFirstMove(stores) === 'proposal';
   return (
     <>
-      {isUp && <ActionButton action={timeOutFromMenu(member)} />}
       {isUp && canSubmit && proposesFirst && (
         <SubmitMenu member={member} title={situationText.value.proposeVia(member.name)} />
       )}
@@ -56,6 +55,7 @@ export function NodeMenuItems({ member }: Props) {
           {obstacle}
         </p>
       )}
+      {isUp && <ActionButton action={timeOutFromMenu(member)} />}
       <ActionButton action={cutOrRestoreLinks(member)} />
       {canControl(cluster) && <PartitionMenu nodes={[member.id]} />}
       {!member.isSelf && <ActionButton action={actAs(member)} />}
