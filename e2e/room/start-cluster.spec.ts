@@ -250,8 +250,6 @@ test('a friend replaces a spare, and changes the protocol, admits another and st
   await expect(getNodeRows(jun).first()).toContainText(/Ada.*term \d/, patiently);
   await ada.close();
   await expect(getNodeRows(jun).first()).toContainText(/crashed|tab closed|not responding/, patiently);
-  // Ada's spares have gone too, so the card first offers the experiment without a quorum.
-  await press(jun, 'Try next: Submit');
   await press(jun, 'Try next: Don’t wait');
   await press(jun, 'Try next: Start over without Ada');
   await expect(getNodeRows(jun).getByRole('rowheader')).toHaveText(

@@ -100,6 +100,8 @@ const loseQuorum: Plan = {
   needs: [
     workingLinks,
     allCorrect,
+    // Spares that have gone with their holder's tab are an accident, and the table needs the way out of it.
+    (now) => (now.voters.some((voter) => isSpare(voter) && voter.state === 'absent') ? aQuorum(now) : null),
     (now) => (now.isChangingVoters ? (aQuorum(now) ?? wait) : now.leader || lacksQuorum(now) ? null : wait),
   ],
   act: (table) => {
