@@ -11,7 +11,7 @@ type Answer = {
   readonly value: string;
   /** The state in which this page saw the outcome. A record does not count, because it may be a skip. */
   readonly table: TableState;
-  /** The first step that the card has asked anybody to take since, as JSON. The answer goes once the table has begun it. */
+  /** The first step that the card has asked a member to take since, as JSON. The answer goes once the table has begun it. */
   readonly nextStep: string | null;
 };
 

@@ -34,7 +34,7 @@ export type Voter = {
   readonly strategies: readonly ByzantineBehaviourName[];
   /** True if it is Byzantine, or has been in this run. */
   readonly hasLied: boolean;
-  /** True if somebody has chosen its messages in this run. */
+  /** True if a player has chosen its messages in this run. */
   readonly wasPlayed: boolean;
   /** Those choices, which only their author's page knows. */
   readonly play: ManualPlay | undefined;

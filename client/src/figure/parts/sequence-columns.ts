@@ -48,7 +48,7 @@ const jitterMs = slowMotionTransitMs / 5;
 const pausedStepMs = 20;
 
 /**
- * Cluster time stands still while a paused run is stepped through. This moves each such step one message delay after
+ * Cluster time does not advance while a paused run is stepped through. This moves each such step one message delay after
  * the one before it, as if the cluster had been running.
  */
 function spreadPausedSteps(

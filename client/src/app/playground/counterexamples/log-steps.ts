@@ -1,4 +1,5 @@
 import type { Command } from '../../../api/types.js';
+import { reboot } from './counterexample.js';
 import type { ScriptedRun } from './scripted-run.js';
 
 /** Times out the first node under Raft or Multi-Paxos. Only these nodes receive messages. */
@@ -24,4 +25,16 @@ export async function commit(
 export async function loseReply(run: ScriptedRun, client: string): Promise<void> {
   await run.submit(client, 'pizza');
   await run.exchange(['S1', 'S2', 'S3'], ({ kind }) => kind === 'ClientResponses' && 'lose');
+}
+
+/** Elects S1, which commits pizza with S2 alone. */
+export async function commitWithoutS3(run: ScriptedRun): Promise<void> {
+  await elect(run, ['S1', 'S2', 'S3']);
+  await commit(run, 'pizza', ['S1', 'S2']);
+}
+
+/** Crashes S1 and restarts S2. If S2 loses its disk, no running node has what those two have committed. */
+export async function loseCopies(run: ScriptedRun, losesDisk: boolean): Promise<void> {
+  await run.crash('S1');
+  await reboot(run, 'S2', losesDisk);
 }

@@ -1,5 +1,5 @@
 import { type Counterexamples, reboot } from './counterexample.js';
-import { commit, elect, loseReply } from './log-steps.js';
+import { commit, commitWithoutS3, elect, loseCopies, loseReply } from './log-steps.js';
 import type { MessageFate, ScriptedRun } from './scripted-run.js';
 
 /**
@@ -86,14 +86,8 @@ export const multiPaxosCounterexamples = {
     nodes: 'nodes: 3',
     change: '',
     steps: [
-      async (run) => {
-        await elect(run, all);
-        await commit(run, 'pizza', ['S1', 'S2']);
-      },
-      async (run, isChanged) => {
-        await run.crash('S1');
-        await reboot(run, 'S2', isChanged);
-      },
+      commitWithoutS3,
+      loseCopies,
       async (run) => {
         await electAfterLease(run);
         await commit(run, 'tea', ['S3', 'S2']);

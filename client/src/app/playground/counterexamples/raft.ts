@@ -1,5 +1,5 @@
 import { type Counterexamples, reboot } from './counterexample.js';
-import { commit, elect, loseReply } from './log-steps.js';
+import { commit, commitWithoutS3, elect, loseCopies, loseReply } from './log-steps.js';
 
 const all = ['S1', 'S2', 'S3'];
 const path = '/lunch';
@@ -8,10 +8,7 @@ export const raftCounterexamples = {
   'election-restriction': {
     nodes: 'nodes: 3',
     steps: [
-      async (run) => {
-        await elect(run, all);
-        await commit(run, 'pizza', ['S1', 'S2']);
-      },
+      commitWithoutS3,
       async (run) => {
         await run.crash('S1');
         await elect(run, ['S3', 'S2']);
@@ -83,14 +80,8 @@ export const raftCounterexamples = {
     nodes: 'nodes: 3',
     change: '',
     steps: [
-      async (run) => {
-        await elect(run, all);
-        await commit(run, 'pizza', ['S1', 'S2']);
-      },
-      async (run, isChanged) => {
-        await run.crash('S1');
-        await reboot(run, 'S2', isChanged);
-      },
+      commitWithoutS3,
+      loseCopies,
       async (run) => {
         await elect(run, ['S3', 'S2']);
         await commit(run, 'tea', ['S3', 'S2']);

@@ -40,7 +40,7 @@ const abandonedAfterMs = 2_000;
 /** The next step appears before its breakpoint is in place, and two moves at once would remove each other's. */
 const isMoving = signal(false);
 
-/** Returns the current table while somebody chooses messages. Breakpoints and the trace are not signals. */
+/** Returns the current table while a player chooses messages. Breakpoints and the trace are not signals. */
 function useTable(): Table | null {
   const stores = useStores();
   const hasTurns = listTurns(stores.cluster).length > 0;

@@ -18,7 +18,7 @@ export function listTurns(cluster: Cluster): readonly (TurnEvent & { readonly id
     .flatMap(({ id, breakpoint: { on } }) => (on.event === 'turn' ? { ...on, id } : []));
 }
 
-/** Returns the lowest sequence number for which somebody chooses messages or reads the result. */
+/** Returns the lowest sequence number for which a player chooses messages or reads the result. */
 export function findContestedSequence(cluster: Cluster): number | undefined {
   const turns = listKnownPlayers(cluster).length > 0 ? listTurns(cluster) : [];
   return turns.length > 0 ? Math.min(...turns.map(({ sequence }) => sequence)) : undefined;
